@@ -5,7 +5,7 @@ SHELL := /bin/bash
 MVN := source scripts/jdk && find_jdk && mvn -B -ntp
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-parallel test-arm64 test-cluster format bench bench-cluster bench-handover bench-load bench-join bench-tls bench-bundle soak clean
+.PHONY: help build test test-parallel test-arm64 test-cluster format generate bench bench-cluster bench-handover bench-load bench-join bench-tls bench-bundle soak clean
 
 help: ## Show this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9-]+):.*## (.*)/  make \1\t\2/' | expand -t 23
@@ -21,6 +21,10 @@ test-parallel: ## The same, with test classes side by side; needs root
 
 format: ## Format all sources
 	@$(MVN) -q spotless:apply
+
+generate: ## Rewrite the chart's files/values.json and table of values, its golden files, and docs/commands.md
+	@$(MVN) -q package -pl charts,cli -am -Dchecks.skip=true -Dgroups=generate -Dgenerate=true \
+	    -Dsurefire.runOrder=alphabetical
 
 test-arm64: ## Run a member of the arm64 image under emulation; needs root and takes minutes
 	@ARKEEPER_TOOLS=$$(scripts/peers arm64) && export ARKEEPER_TOOLS ARKEEPER_TOOLS_REQUIRED=true && \

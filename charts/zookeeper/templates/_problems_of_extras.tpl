@@ -3,7 +3,7 @@ Keys of zoo.cfg that users cannot set, and a digest algorithm that Java does not
 For ZooKeeper, zookeeper.KEY is the same as KEY.
 */}}
 {{- define "zookeeper.problems.extraConfig" -}}
-{{- $owned := fromYaml (include "zookeeper.ownedKeys" .) -}}
+{{- $owned := .generated.ownedKeys -}}
 {{- range $key, $value := .Values.extraConfig -}}
 {{- $name := trimPrefix "zookeeper." $key -}}
 {{- range $own, $advice := $owned -}}

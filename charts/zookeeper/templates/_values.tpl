@@ -7,6 +7,7 @@ renders an object calls this first, because Helm decides the order of the templa
 {{- define "zookeeper.prepareValues" -}}
 {{- if not (hasKey . "valueProblems") -}}
 {{- $known := fromJson (.Files.Get "files/values.json") -}}
+{{- $_ := set . "generated" $known -}}
 {{- include "zookeeper.globalImage" . -}}
 {{- $_ := set . "valueProblems" (include "zookeeper.readSection" (dict "schema" $known.schema "values" .Values "defaults" $known.defaults "path" "" "root" .)) -}}
 {{- include "zookeeper.globalPullSecrets" . -}}

@@ -1,3 +1,4 @@
+# values: {tls: {enabled: true, certManager: {issuerRef: {name: ca}}}}
 apiVersion: "cert-manager.io/v1"
 kind: "Certificate"
 metadata:

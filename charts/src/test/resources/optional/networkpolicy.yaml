@@ -1,3 +1,4 @@
+# values: {networkPolicy: {enabled: true}}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,3 +1,4 @@
+# values: {observers: 2}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

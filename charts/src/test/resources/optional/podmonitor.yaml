@@ -1,3 +1,4 @@
+# values: {podMonitor: {enabled: true}}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

@@ -1,3 +1,4 @@
+# values: {serviceMonitor: {enabled: true}}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

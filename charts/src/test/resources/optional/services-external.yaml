@@ -1,3 +1,4 @@
+# values: {externalAccess: {type: NodePort}}
 apiVersion: v1
 kind: Service
 metadata:

@@ -7,16 +7,20 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.arkeeper.core.FixedKeys;
+import io.arkeeper.core.OwnedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Templates can read neither values.yaml nor values.schema.json, so files/values.json has what they need from both.
- * This test compares the file, or writes it with {@code -Dreadme.write=true}.
+ * Templates can read neither values.yaml nor values.schema.json, so files/values.json has what they need from both, and the keys of zoo.cfg that members refuse or ignore.
+ * This test compares the file, or writes it with {@code make generate}.
  */
 class ChartFilesTest {
 
@@ -24,28 +28,34 @@ class ChartFilesTest {
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
     @Test
+    @Tag("generate")
     void valuesThatTemplatesRead_areThoseOfTheChart() throws IOException {
-        if (Boolean.getBoolean("readme.write")) {
+        if (Boolean.getBoolean("generate")) {
             Files.writeString(VALUES, expected());
             return;
         }
         assertThat(Files.readString(VALUES))
-                .as("%s; mvn -pl charts test -Dtest=ChartFilesTest -Dreadme.write=true rewrites it", VALUES)
+                .as("%s; make generate rewrites it", VALUES)
                 .isEqualTo(expected());
     }
 
-    private static String expected() throws IOException {
-        JsonObject defaults = Yaml.document(Files.readString(Release.CHART.resolve("values.yaml")))
-                .getAsJsonObject();
+    private static String expected() {
+        JsonObject defaults = Schema.defaults();
         JsonObject schema = withoutDescriptions(Schema.read().root()).getAsJsonObject();
         return "{\"defaults\": " + lines(defaults) + ",\n\"schema\": " + lines(schema.remove("properties"), schema)
-                + "}\n";
+                + ",\n\"member\": "
+                + MemberValue.all().stream().map(GSON::toJson).collect(Collectors.joining(",\n", "[\n", "\n]"))
+                + ",\n\"ownedKeys\": " + lines(OwnedKeys.all()) + ",\n\"fixedKeys\": " + lines(FixedKeys.all()) + "}\n";
     }
 
     /** The schema as JSON, with its properties at the end, one per line. */
     private static String lines(JsonElement properties, JsonObject schema) {
         String rest = GSON.toJson(schema);
         return rest.substring(0, rest.length() - 1) + ",\n\"properties\": " + lines(properties.getAsJsonObject()) + "}";
+    }
+
+    private static String lines(Map<String, String> texts) {
+        return lines(GSON.toJsonTree(new TreeMap<>(texts)).getAsJsonObject());
     }
 
     private static String lines(JsonObject object) {

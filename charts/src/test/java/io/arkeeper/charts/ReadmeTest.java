@@ -15,10 +15,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the table of values in the chart's README, or writes it with {@code -Dreadme.write=true}. Checks that the
+ * Compares the table of values in the chart's README, or writes it with {@code make generate}. Checks that the
  * README's examples render.
  */
 class ReadmeTest {
@@ -29,18 +30,18 @@ class ReadmeTest {
     private static final String END = "<!-- end of values -->\n";
 
     @Test
+    @Tag("generate")
     void tableOfValues_isThatOfTheSchema() throws IOException {
         String readme = Files.readString(README);
         int start = readme.indexOf(START) + START.length();
         int end = readme.indexOf(END);
 
-        if (Boolean.getBoolean("readme.write")) {
+        if (Boolean.getBoolean("generate")) {
             Files.writeString(README, readme.substring(0, start) + table() + readme.substring(end));
             return;
         }
         assertThat(readme.substring(start, end))
-                .as(
-                        "the README's table of values; mvn -pl charts test -Dtest=ReadmeTest -Dreadme.write=true rewrites it")
+                .as("the README's table of values; make generate rewrites it")
                 .isEqualTo(table());
     }
 
@@ -81,9 +82,8 @@ class ReadmeTest {
         assertThat(Files.readString(README)).contains("2 problems:\n- " + String.join("\n- ", problems) + "\n```");
     }
 
-    private static String table() throws IOException {
-        JsonObject defaults = Yaml.document(Files.readString(Release.CHART.resolve("values.yaml")))
-                .getAsJsonObject();
+    private static String table() {
+        JsonObject defaults = Schema.defaults();
         Schema schema = Schema.read();
         List<String> rows = new ArrayList<>();
         rows.add("| Value | Default | Accepts | Meaning |");

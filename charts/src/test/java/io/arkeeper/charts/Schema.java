@@ -28,6 +28,16 @@ record Schema(JsonObject root) {
         }
     }
 
+    /** values.yaml. */
+    static JsonObject defaults() {
+        try {
+            return Yaml.document(Files.readString(Release.CHART.resolve("values.yaml")))
+                    .getAsJsonObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** All values and sections, by path. */
     Map<String, JsonObject> properties() {
         Map<String, JsonObject> properties = new LinkedHashMap<>();

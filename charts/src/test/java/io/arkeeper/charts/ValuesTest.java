@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,16 @@ class ValuesTest {
     private static final String DIGEST = "sha256:" + "0123456789abcdef".repeat(4);
 
     static Stream<Example> examples() {
+        Set<String> written = written().map(Example::value).collect(Collectors.toSet());
+        Stream<Example> derived = MemberValue.all().stream()
+                .filter(value -> !written.contains(value.value()))
+                .map(value -> example(
+                        value.value(), value.exampleValues(), configuredToo(value.key() + "=" + value.example())));
+        return Stream.concat(written(), derived);
+    }
+
+    /** A value that only adds its line to member.properties needs no example here. */
+    private static Stream<Example> written() {
         return Stream.of(
                         classic(),
                         PodValues.examples(),
@@ -167,7 +178,6 @@ class ValuesTest {
                         "limits: {words: [mntr, conf]}",
                         configured("limits.words", "srvr,mntr,ruok", "mntr,conf")),
                 example("limits.words", "limits: {words: ['*']}", configured("limits.words", "srvr,mntr,ruok", "*")),
-                example("auditLog", "auditLog: true", configuredToo("auditLog=true")),
                 example("snapRetain", "snapRetain: 5", configured("snapRetain", "3", "5")),
                 example("purgeHours", "purgeHours: 0", configured("purgeHours", "1", "0")),
                 example(

@@ -9,12 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The options and exit codes in docs/commands.md are those of the commands.
  *
- * <p>With {@code ARKEEPER_DOCS=write} in the environment this writes these parts again.
+ * <p>{@code make generate} writes these parts again.
  */
 final class CommandsPageTest {
 
@@ -22,9 +23,10 @@ final class CommandsPageTest {
     private static final Pattern COMMAND = Pattern.compile("(?m)^### ([a-z ]+)$");
 
     @Test
+    @Tag("generate")
     void thePageSaysWhatTheCommandsSay() throws IOException {
         String expected = new CommandReference(Files.readString(PAGE)).renewed();
-        if ("write".equals(System.getenv("ARKEEPER_DOCS"))) {
+        if (Boolean.getBoolean("generate")) {
             Files.writeString(PAGE, expected);
         }
 

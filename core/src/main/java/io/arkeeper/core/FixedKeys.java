@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Keys of {@code zoo.cfg} that {@code extraConfig} may contain, but whose value never changes. Another value has no
  * effect, and the log says so; releases that set it still start.
  */
-final class FixedKeys {
+public final class FixedKeys {
 
     private record Fixed(String value, String reason) {
 
@@ -34,7 +34,7 @@ final class FixedKeys {
     private FixedKeys() {}
 
     /** Why each key has no other value. */
-    static Map<String, String> all() {
+    public static Map<String, String> all() {
         return FIXED.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
                 .sentence()));
     }

@@ -3,6 +3,7 @@ package io.arkeeper.core;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 
 /**
@@ -25,8 +26,7 @@ public record Limits(
         int malformedPerSecond,
         List<String> words) {
 
-    public static final Limits DEFAULT =
-            new Limits(2000, 1_048_575, 1000, 104_857_600, 1000, 20, List.of("srvr", "mntr", "ruok"));
+    public static final Limits DEFAULT = read(new MemberProperties(Map.of()));
 
     private static final int SMALLEST_REQUEST = 65_536; // bytes; the configuration of many members has to fit
     private static final int LARGE_REQUEST = 131_072; // bytes
@@ -54,6 +54,17 @@ public record Limits(
         if (!problems.isEmpty()) {
             throw new InvalidSettings(problems);
         }
+    }
+
+    public static Limits read(MemberProperties given) {
+        return new Limits(
+                given.number("limits.connections", 2000),
+                given.number("limits.requestBytes", 1_048_575),
+                given.number("limits.outstandingRequests", 1000),
+                given.number("limits.largeRequestBytes", 104_857_600),
+                given.number("limits.sessionsPerSecond", 1000),
+                given.number("limits.malformedPerSecond", 20),
+                given.list("limits.words", List.of("srvr", "mntr", "ruok")));
     }
 
     private static void atLeast(List<String> problems, String name, int found, int least, String advice) {

@@ -82,7 +82,7 @@ public final class OwnedKeys {
     }
 
     /** What to do instead of setting each of the keys. */
-    static Map<String, String> all() {
+    public static Map<String, String> all() {
         return OWNED;
     }
 

@@ -2,6 +2,7 @@ package io.arkeeper.core;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +62,23 @@ public record ZooCfg(
         if (purgeHours < 0) {
             throw new InvalidSetting("purgeHours", purgeHours, "0 (never) or more", "use 1");
         }
+    }
+
+    public static ZooCfg read(MemberProperties given) {
+        QuorumTimings standard = QuorumTimings.DEFAULT;
+        Optional<QuorumTimings> timings = given.attempt(() -> new QuorumTimings(
+                Duration.ofMillis(given.number(
+                        "tickTimeMs", Math.toIntExact(standard.tick().toMillis()))),
+                given.number("initTicks", standard.initTicks()),
+                given.number("syncTicks", standard.syncTicks())));
+        return new ZooCfg(
+                timings.orElse(standard),
+                given.number("clientCnxns", 60),
+                given.number("snapRetain", 3),
+                given.number("purgeHours", 1),
+                given.below("zooCfg."),
+                given.attempt(() -> Limits.read(given)).orElse(Limits.DEFAULT),
+                given.truth("auditLog", false));
     }
 
     /** ZooKeeper does not start with a digest algorithm that it cannot use. */

@@ -3,14 +3,21 @@ package io.arkeeper.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LimitsTest {
 
     @Test
     void allProblemsAreSaidAtOnce() {
-        assertThatThrownBy(() -> new Limits(-1, 1000, 0, 999, -1, -1, List.of("srvr", "STAT", "x=y")))
+        assertThatThrownBy(() -> Limits.read(new MemberProperties(Map.of(
+                        "limits.connections", "-1",
+                        "limits.requestBytes", "1000",
+                        "limits.outstandingRequests", "0",
+                        "limits.largeRequestBytes", "999",
+                        "limits.sessionsPerSecond", "-1",
+                        "limits.malformedPerSecond", "-1",
+                        "limits.words", "srvr,STAT,x=y"))))
                 .isInstanceOf(InvalidSettings.class)
                 .hasMessage("""
                         limits.connections is -1, expected 0 or more; use 2000
@@ -25,7 +32,14 @@ class LimitsTest {
 
     @Test
     void noSessionsAtAllCannotBeSaid_unlimitedCan() {
-        Limits unlimited = new Limits(0, 65_536, 1, 65_536, 0, 0, List.of());
+        Limits unlimited = Limits.read(new MemberProperties(Map.of(
+                "limits.connections", "0",
+                "limits.requestBytes", "65536",
+                "limits.outstandingRequests", "1",
+                "limits.largeRequestBytes", "65536",
+                "limits.sessionsPerSecond", "0",
+                "limits.malformedPerSecond", "0",
+                "limits.words", "")));
 
         assertThat(unlimited.keys())
                 .containsEntry("maxCnxns", 0)

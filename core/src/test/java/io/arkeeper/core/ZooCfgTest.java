@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +13,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ZooCfgTest {
 
     private static ZooCfg plain(QuorumTimings timings, int clientCnxns, int snapRetain, int purgeHours) {
-        return new ZooCfg(timings, clientCnxns, snapRetain, purgeHours, new TreeMap<>(), Limits.DEFAULT, false);
+        return read(Map.of(
+                "tickTimeMs", String.valueOf(timings.tick().toMillis()),
+                "initTicks", String.valueOf(timings.initTicks()),
+                "syncTicks", String.valueOf(timings.syncTicks()),
+                "clientCnxns", String.valueOf(clientCnxns),
+                "snapRetain", String.valueOf(snapRetain),
+                "purgeHours", String.valueOf(purgeHours)));
+    }
+
+    private static ZooCfg read(Map<String, String> given) {
+        return ZooCfg.read(new MemberProperties(given));
     }
 
     @Test
@@ -93,14 +101,8 @@ class ZooCfgTest {
 
     @Test
     void furtherKeysAreAddedAndReplaceWhatIsOnlyADefault() {
-        ZooCfg zooCfg = new ZooCfg(
-                QuorumTimings.DEFAULT,
-                60,
-                3,
-                1,
-                new TreeMap<>(Map.of("snapCount", "50000", "leaderConnectDelayDuringRetryMs", "7")),
-                Limits.DEFAULT,
-                true);
+        ZooCfg zooCfg = read(
+                Map.of("zooCfg.snapCount", "50000", "zooCfg.leaderConnectDelayDuringRetryMs", "7", "auditLog", "true"));
 
         assertThat(zooCfg.text("/data", "/log", "/dynamic", false, Map.of()))
                 .contains("\nleaderConnectDelayDuringRetryMs=7\n")
@@ -110,7 +112,7 @@ class ZooCfgTest {
     }
 
     private static ZooCfg with(String key, String value) {
-        return new ZooCfg(QuorumTimings.DEFAULT, 60, 3, 1, new TreeMap<>(Map.of(key, value)), Limits.DEFAULT, false);
+        return read(Map.of("zooCfg." + key, value));
     }
 
     @ParameterizedTest
@@ -155,9 +157,9 @@ class ZooCfgTest {
 
     @Test
     void refusesAllFurtherKeysThatAreTheMembersOwn() {
-        SortedMap<String, String> owned = new TreeMap<>(Map.of("dataDir", "/tmp", "server.1", "a:1:2", "ok", "1"));
+        Map<String, String> owned = Map.of("zooCfg.dataDir", "/tmp", "zooCfg.server.1", "a:1:2", "zooCfg.ok", "1");
 
-        assertThatThrownBy(() -> new ZooCfg(QuorumTimings.DEFAULT, 60, 3, 1, owned, Limits.DEFAULT, false))
+        assertThatThrownBy(() -> read(owned))
                 .isInstanceOf(InvalidSettings.class)
                 .hasMessage("extraConfig.dataDir cannot be set; remove it, the volume is mounted where the member"
                         + " expects it\nextraConfig.server.1 cannot be set; remove it, members connect to each other"

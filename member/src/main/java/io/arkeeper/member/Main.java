@@ -71,7 +71,7 @@ public final class Main {
         try {
             Logging.configure(LogLevel.INFO, LogFormat.TEXT);
             MemberSettings settings = new SettingsReader(System.getenv()).read();
-            Logging.configure(settings.logLevel(), settings.logFormat());
+            Logging.configure(settings.options().logLevel(), settings.options().logFormat());
             if (System.getProperty(LARGEST_REQUEST) == null) { // otherwise it is set for this JVM
                 System.setProperty(
                         LARGEST_REQUEST,
@@ -101,7 +101,7 @@ public final class Main {
                 settings,
                 metrics,
                 new StatefulSetReader(api, namespace),
-                settings.events() ? events : change -> LOG.debug("no Event: rbac.events is not set"),
+                settings.options().events() ? events : change -> LOG.debug("no Event: rbac.events is not set"),
                 new SecureRandom());
         Thread stopper = new Thread(() -> stopCleanly(member), "stop");
         try (MemberHttp http = new MemberHttp(

@@ -1,6 +1,7 @@
 package io.arkeeper.member.config;
 
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.SettingText;
 import io.arkeeper.member.config.AuthSettings.Kerberos;
 import io.arkeeper.member.config.AuthSettings.Mode;
 import io.arkeeper.member.config.AuthSettings.Quorum;
@@ -31,13 +32,12 @@ final class AuthReader {
                 path(SettingsReader.AUTH_USERS),
                 path(SettingsReader.AUTH_KEYTAB)
                         .map(keytab -> new Kerberos(keytab, principal(host), config.resolve("krb5.conf"))),
-                SettingsReader.truth(given, SettingsReader.AUTH_REQUIRED),
+                SettingText.truth(given, SettingsReader.AUTH_REQUIRED),
                 path(SettingsReader.AUTH_QUORUM)
                         .map(users -> new Quorum(
                                 users,
                                 given.getProperty(SettingsReader.AUTH_QUORUM_USER, "member"),
-                                SettingsReader.choice(
-                                        given, SettingsReader.AUTH_QUORUM_MODE, Mode.class, Mode.REQUIRE))));
+                                SettingText.choice(given, SettingsReader.AUTH_QUORUM_MODE, Mode.class, Mode.REQUIRE))));
         if (auth.users().isPresent() && auth.kerberos().isPresent()) {
             throw new InvalidSetting(
                     "%s and %s are both set, expected one of them, because a member speaks either DIGEST-MD5 or Kerberos; unset the other"

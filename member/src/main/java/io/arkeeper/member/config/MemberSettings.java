@@ -4,8 +4,6 @@ import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.ZooCfg;
 import io.arkeeper.core.membership.GracePeriod;
-import io.arkeeper.member.log.LogFormat;
-import io.arkeeper.member.log.LogLevel;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,7 +17,6 @@ import java.util.Optional;
  * @param data the volume: {@code data/}, {@code log/} and {@code conf/} live below it
  * @param txnLog the volume of the transaction log, where it has one of its own
  * @param config the mounted ConfigMap
- * @param events whether changes of the membership are reported as Events in Kubernetes
  * @param tls empty where there are no certificates
  * @param auth how clients and members authenticate
  * @param grace the time between the request to stop and the kill
@@ -33,9 +30,7 @@ public record MemberSettings(
         Optional<Path> txnLog,
         Path config,
         Optional<String> bindAddress,
-        LogLevel logLevel,
-        LogFormat logFormat,
-        boolean events,
+        MemberOptions options,
         Optional<TlsSettings> tls,
         AuthSettings auth,
         GracePeriod grace) {}

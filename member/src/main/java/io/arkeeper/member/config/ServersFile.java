@@ -1,6 +1,7 @@
 package io.arkeeper.member.config;
 
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.SettingText;
 import io.arkeeper.core.Topology;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -36,11 +37,11 @@ public final class ServersFile {
                 throw new InvalidSetting(SettingsReader.unknown("key in " + file, key, KEYS));
             }
         }
-        int servers = SettingsReader.number(properties, SERVERS, 0);
+        int servers = SettingText.number(properties, SERVERS, 0);
         if (servers == 0) {
             throw new InvalidSetting(
                     "key 'servers' is missing in %s; the chart writes it, mount its ConfigMap".formatted(file));
         }
-        return topology.withServers(servers).withObservers(SettingsReader.number(properties, OBSERVERS, 0));
+        return topology.withServers(servers).withObservers(SettingText.number(properties, OBSERVERS, 0));
     }
 }

@@ -1,36 +1,32 @@
 package io.arkeeper.member.config;
 
+import static io.arkeeper.core.SettingText.choice;
+import static io.arkeeper.core.SettingText.number;
+import static io.arkeeper.core.SettingText.truth;
+
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.InvalidSettings;
-import io.arkeeper.core.Limits;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.MemberProperties;
 import io.arkeeper.core.Nearest;
 import io.arkeeper.core.Ports;
-import io.arkeeper.core.QuorumTimings;
 import io.arkeeper.core.Role;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.ZooCfg;
 import io.arkeeper.core.membership.GracePeriod;
-import io.arkeeper.member.log.LogFormat;
-import io.arkeeper.member.log.LogLevel;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Reads {@link MemberSettings} from the pod's environment and the mounted ConfigMap, and refuses unknown settings.
@@ -62,7 +58,6 @@ public final class SettingsReader {
     static final String AUTH_QUORUM_MODE = "ARKEEPER_AUTH_QUORUM_MODE";
     static final String GRACE_SECONDS = "ARKEEPER_GRACE_SECONDS";
     static final String MEMBER_FILE = "member.properties";
-    static final String ZOO_CFG = "zooCfg."; // in front of each further key of zoo.cfg
 
     private static final Set<String> VARIABLES = Set.of(
             POD_NAME,
@@ -86,38 +81,13 @@ public final class SettingsReader {
             AUTH_QUORUM_USER,
             AUTH_QUORUM_MODE,
             GRACE_SECONDS);
-    private static final Set<String> KEYS = new TreeSet<>(Set.of(
-            "service",
-            "clusterDomain",
-            "clientPort",
-            "serverPort",
-            "leaderElectionPort",
-            "httpPort",
-            "controlPort",
-            "tickTimeMs",
-            "initTicks",
-            "syncTicks",
-            "clientCnxns",
-            "limits.connections",
-            "limits.requestBytes",
-            "limits.outstandingRequests",
-            "limits.largeRequestBytes",
-            "limits.sessionsPerSecond",
-            "limits.malformedPerSecond",
-            "limits.words",
-            "snapRetain",
-            "purgeHours",
-            "logLevel",
-            "logFormat",
-            "auditLog",
-            "events"));
 
     private static final Topology NOWHERE =
             new Topology("?", "?", "?", "?", Ports.DEFAULT, 1); // a placeholder while there are other problems
 
     private final Map<String, String> environment;
     private final List<String> problems = new ArrayList<>();
-    private Properties properties = new Properties();
+    private MemberProperties properties = new MemberProperties(Map.of());
 
     public SettingsReader(Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
@@ -127,46 +97,33 @@ public final class SettingsReader {
     public MemberSettings read() {
         refuseUnknownVariables();
         Path config = Path.of(environment.getOrDefault(CONFIG, "/etc/arkeeper"));
-        properties = load(config.resolve(MEMBER_FILE), KEYS);
+        Path file = config.resolve(MEMBER_FILE);
+        attempt(() -> properties(file)).ifPresent(loaded -> properties = new MemberProperties(loaded));
         Optional<MemberIdentity> identity =
                 attempt(() -> MemberIdentity.ofPod(variable(NAMESPACE), variable(POD_NAME), role()));
         Ports standard = Ports.DEFAULT;
         Optional<Ports> ports = attempt(() -> new Ports(
-                number("clientPort", standard.client()),
-                number("serverPort", standard.quorum()),
-                number("leaderElectionPort", standard.election()),
-                number("httpPort", standard.http()),
-                number("controlPort", standard.control())));
-        Optional<QuorumTimings> timings = attempt(() -> new QuorumTimings(
-                Duration.ofMillis(number(
-                        "tickTimeMs",
-                        Math.toIntExact(QuorumTimings.DEFAULT.tick().toMillis()))),
-                number("initTicks", QuorumTimings.DEFAULT.initTicks()),
-                number("syncTicks", QuorumTimings.DEFAULT.syncTicks())));
-        Optional<Limits> limits = attempt(this::limits);
-        Optional<Boolean> auditLog = attempt(() -> truth(properties, "auditLog"));
-        Optional<ZooCfg> zooCfg = attempt(() -> new ZooCfg(
-                timings.orElse(QuorumTimings.DEFAULT),
-                number("clientCnxns", 60),
-                number("snapRetain", 3),
-                number("purgeHours", 1),
-                furtherKeys(),
-                limits.orElse(Limits.DEFAULT),
-                auditLog.orElse(false)));
-        Optional<LogLevel> logLevel = attempt(() -> choice("logLevel", LogLevel.class, LogLevel.INFO));
-        Optional<Boolean> events = attempt(() -> truth(properties, "events"));
-        Optional<LogFormat> logFormat = attempt(() -> choice("logFormat", LogFormat.class, LogFormat.TEXT));
+                properties.number("clientPort", standard.client()),
+                properties.number("serverPort", standard.quorum()),
+                properties.number("leaderElectionPort", standard.election()),
+                properties.number("httpPort", standard.http()),
+                properties.number("controlPort", standard.control())));
+        Optional<ZooCfg> zooCfg = attempt(() -> ZooCfg.read(properties));
+        Optional<MemberOptions> options = attempt(() -> MemberOptions.read(properties));
+        String clusterDomain = properties.text("clusterDomain").orElse("cluster.local");
         Optional<Optional<TlsSettings>> tls = attempt(() -> tls(ports.orElse(Ports.DEFAULT)));
         Optional<Topology> smallest = attempt(() -> new Topology(
                 identity.map(MemberIdentity::namespace).orElse("?"),
                 identity.map(MemberIdentity::ensemble).orElse("?"),
                 required("service"),
-                properties.getProperty("clusterDomain", "cluster.local"),
+                clusterDomain,
                 ports.orElse(Ports.DEFAULT),
                 1));
         Optional<Topology> topology = attempt(() -> new ServersFile(config).applyTo(smallest.orElse(NOWHERE)));
         Optional<AuthSettings> auth = attempt(() -> auth(config, identity, topology, tls.orElse(Optional.empty())));
         Optional<GracePeriod> grace = attempt(this::grace);
+        properties.unknownKeys().forEach(key -> problems.add(unknown("key in " + file, key, properties.knownKeys())));
+        problems.addAll(properties.problems());
         if (!problems.isEmpty()) {
             throw new InvalidSettings(problems);
         }
@@ -178,9 +135,7 @@ public final class SettingsReader {
                 Optional.ofNullable(environment.get(TXN_LOG)).map(Path::of),
                 config,
                 Optional.ofNullable(environment.get(BIND_ADDRESS)),
-                logLevel.orElseThrow(),
-                logFormat.orElseThrow(),
-                events.orElseThrow(),
+                options.orElseThrow(),
                 tls.orElseThrow(),
                 auth.orElseThrow(),
                 grace.orElseThrow());
@@ -245,32 +200,6 @@ public final class SettingsReader {
                 .forEach(problems::add);
     }
 
-    private Limits limits() {
-        Limits standard = Limits.DEFAULT;
-        return new Limits(
-                number("limits.connections", standard.connections()),
-                number("limits.requestBytes", standard.requestBytes()),
-                number("limits.outstandingRequests", standard.outstandingRequests()),
-                number("limits.largeRequestBytes", standard.largeRequestBytes()),
-                number("limits.sessionsPerSecond", standard.sessionsPerSecond()),
-                number("limits.malformedPerSecond", standard.malformedPerSecond()),
-                Optional.ofNullable(properties.getProperty("limits.words"))
-                        .map(words -> Stream.of(words.split(","))
-                                .map(String::strip)
-                                .filter(word -> !word.isEmpty())
-                                .toList())
-                        .orElse(standard.words()));
-    }
-
-    static boolean truth(Properties properties, String key) {
-        String value = properties.getProperty(key, "false").strip();
-        return switch (value) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw new InvalidSetting(key, "'" + value + "'", "true or false", "use false");
-        };
-    }
-
     /** The chart sets it for the pods of the observers' StatefulSet. */
     private Role role() {
         String keyword = environment.getOrDefault(ROLE, "voter");
@@ -281,24 +210,6 @@ public final class SettingsReader {
                 throw new InvalidSetting(
                         ROLE, "'" + keyword + "'", "voter or observer", "leave it to the chart to set it");
         };
-    }
-
-    private SortedMap<String, String> furtherKeys() {
-        return properties.stringPropertyNames().stream()
-                .filter(key -> key.startsWith(ZOO_CFG))
-                .collect(Collectors.toMap(
-                        key -> key.substring(ZOO_CFG.length()), properties::getProperty, (a, b) -> b, TreeMap::new));
-    }
-
-    private Properties load(Path file, Set<String> known) {
-        Optional<Properties> loaded = attempt(() -> properties(file));
-        for (String key :
-                loaded.map(Properties::stringPropertyNames).map(TreeSet::new).orElseGet(TreeSet::new)) {
-            if (!known.contains(key) && !key.startsWith(ZOO_CFG)) {
-                problems.add(unknown("key in " + file, key, known));
-            }
-        }
-        return loaded.orElseGet(Properties::new);
     }
 
     static Properties properties(Path file) {
@@ -333,54 +244,15 @@ public final class SettingsReader {
     }
 
     private String required(String key) {
-        String value = properties.getProperty(key);
-        if (value == null || value.isBlank()) {
+        String value = properties.text(key).orElse("");
+        if (value.isBlank()) {
             throw new InvalidSetting(
                     "key '%s' is missing in %s; the chart writes it, mount its ConfigMap".formatted(key, MEMBER_FILE));
         }
         return value;
     }
 
-    private int number(String key, int otherwise) {
-        return number(properties, key, otherwise);
-    }
-
-    static int number(Properties properties, String key, int otherwise) {
-        String value = properties.getProperty(key);
-        if (value == null) {
-            return otherwise;
-        }
-        try {
-            return Integer.parseInt(value.strip());
-        } catch (NumberFormatException e) {
-            throw new InvalidSetting(key, "'" + value + "'", "a whole number", "use " + otherwise);
-        }
-    }
-
-    private <E extends Enum<E>> E choice(String key, Class<E> type, E otherwise) {
-        return choice(properties, key, type, otherwise);
-    }
-
-    static <E extends Enum<E>> E choice(Properties properties, String key, Class<E> type, E otherwise) {
-        String value = properties.getProperty(key, otherwise.name()).strip();
-        return Arrays.stream(type.getEnumConstants())
-                .filter(constant -> constant.name().equalsIgnoreCase(value))
-                .findFirst()
-                .orElseThrow(() -> new InvalidSetting(
-                        key,
-                        "'" + value + "'",
-                        "one of " + Arrays.toString(type.getEnumConstants()),
-                        "use " + otherwise));
-    }
-
     private <T> Optional<T> attempt(Supplier<T> read) {
-        try {
-            return Optional.of(read.get());
-        } catch (InvalidSettings e) {
-            problems.addAll(e.problems());
-        } catch (InvalidSetting e) {
-            problems.add(e.getMessage());
-        }
-        return Optional.empty();
+        return properties.attempt(read);
     }
 }

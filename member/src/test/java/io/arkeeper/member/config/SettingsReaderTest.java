@@ -3,9 +3,10 @@ package io.arkeeper.member.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.InvalidSettings;
-import io.arkeeper.core.Limits;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.MemberProperties;
 import io.arkeeper.core.Ports;
 import io.arkeeper.core.QuorumTimings;
 import io.arkeeper.core.Role;
@@ -22,10 +23,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class SettingsReaderTest {
 
@@ -63,23 +67,48 @@ final class SettingsReaderTest {
     }
 
     @Test
-    void defaultsAreThoseOfTheChart() {
+    void missingSettingsHaveTheirDefaults() {
         assertThat(read())
                 .isEqualTo(new MemberSettings(
                         new MemberIdentity("prod", "myzk-zookeeper", 1),
                         new Topology(
                                 "prod", "myzk-zookeeper", "myzk-zookeeper-headless", "cluster.local", Ports.DEFAULT, 5),
-                        new ZooCfg(QuorumTimings.DEFAULT, 60, 3, 1, new TreeMap<>(), Limits.DEFAULT, false),
+                        ZooCfg.read(new MemberProperties(Map.of())),
                         Path.of("/var/lib/zookeeper"),
                         Optional.empty(),
                         config,
                         Optional.empty(),
-                        LogLevel.INFO,
-                        LogFormat.TEXT,
-                        false,
+                        MemberOptions.read(new MemberProperties(Map.of())),
                         Optional.empty(),
                         NO_AUTHENTICATION,
                         GracePeriod.DEFAULT));
+    }
+
+    /** A value of the chart with a {@code memberKey} in its schema. */
+    record ChartValue(String key, String standard, String other) {}
+
+    static List<ChartValue> chartValues() throws IOException {
+        Map<String, Object> chart =
+                JSON.std.mapFrom(Files.readString(Path.of("../charts/zookeeper/files/values.json")));
+        return ((List<?>) chart.get("member"))
+                .stream()
+                        .map(value -> (Map<?, ?>) value)
+                        .map(value -> new ChartValue((String) value.get("key"), (String) value.get("default"), (String)
+                                value.get("example")))
+                        .toList();
+    }
+
+    /** The chart leaves out values that have their default, so both must have the same one. */
+    @ParameterizedTest
+    @MethodSource("chartValues")
+    void eachValueOfTheChartIsRead_andHasTheSameDefault(ChartValue value) throws IOException {
+        MemberSettings without = read();
+
+        member("service=myzk-zookeeper-headless", value.key() + "=" + value.standard());
+        assertThat(read()).isEqualTo(without);
+
+        member("service=myzk-zookeeper-headless", value.key() + "=" + value.other());
+        assertThat(read()).isNotEqualTo(without);
     }
 
     @Test
@@ -152,25 +181,35 @@ final class SettingsReaderTest {
                 "events=true",
                 "zooCfg.snapCount=50000");
 
-        assertThat(read())
+        MemberSettings settings = read();
+
+        assertThat(settings.zooCfg())
+                .extracting("timings", "clientCnxns", "snapRetain", "purgeHours", "others", "auditLog")
+                .containsExactly(
+                        new QuorumTimings(Duration.ofMillis(500), 20, 6), 0, 4, 0, Map.of("snapCount", "50000"), true);
+        assertThat(settings.zooCfg().limits())
+                .extracting(
+                        "connections",
+                        "requestBytes",
+                        "outstandingRequests",
+                        "largeRequestBytes",
+                        "sessionsPerSecond",
+                        "malformedPerSecond",
+                        "words")
+                .containsExactly(0, 4_194_304, 10, 8_388_608, 7, 9, List.of("mntr", "conf"));
+        assertThat(settings.options())
+                .extracting("logLevel", "logFormat", "events")
+                .containsExactly(LogLevel.DEBUG, LogFormat.JSON, true);
+        assertThat(settings)
                 .isEqualTo(new MemberSettings(
                         new MemberIdentity("prod", "myzk-zookeeper", 1),
                         new Topology("prod", "myzk-zookeeper", "peers", "corp.example", new Ports(1, 2, 3, 4, 5), 5),
-                        new ZooCfg(
-                                new QuorumTimings(Duration.ofMillis(500), 20, 6),
-                                0,
-                                4,
-                                0,
-                                new TreeMap<>(Map.of("snapCount", "50000")),
-                                new Limits(0, 4_194_304, 10, 8_388_608, 7, 9, List.of("mntr", "conf")),
-                                true),
+                        settings.zooCfg(),
                         Path.of("/data"),
                         Optional.of(Path.of("/log")),
                         config,
                         Optional.of("127.0.9.2"),
-                        LogLevel.DEBUG,
-                        LogFormat.JSON,
-                        true,
+                        settings.options(),
                         Optional.empty(),
                         NO_AUTHENTICATION,
                         GracePeriod.DEFAULT));
@@ -187,12 +226,11 @@ final class SettingsReaderTest {
                         "unknown key in %s: 'colour'; known are %s"
                                 .formatted(
                                         config.resolve("member.properties"),
-                                        "auditLog, clientCnxns, clientPort, clusterDomain, controlPort, events, httpPort,"
-                                                + " initTicks, leaderElectionPort, limits.connections,"
-                                                + " limits.largeRequestBytes, limits.malformedPerSecond, limits.outstandingRequests,"
-                                                + " limits.requestBytes, limits.sessionsPerSecond, limits.words,"
-                                                + " logFormat, logLevel, purgeHours, serverPort,"
-                                                + " service, snapRetain, syncTicks, tickTimeMs"),
+                                        Stream.concat(
+                                                        Stream.of("service"),
+                                                        chartValues().stream().map(ChartValue::key))
+                                                .sorted()
+                                                .collect(Collectors.joining(", "))),
                         "unknown key in %s: 'tickTimeMS'; did you mean 'tickTimeMs'?"
                                 .formatted(config.resolve("member.properties")));
     }

@@ -3,10 +3,9 @@ package io.arkeeper.member.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.core.Limits;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.MemberProperties;
 import io.arkeeper.core.Ports;
-import io.arkeeper.core.QuorumTimings;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.ZooCfg;
 import io.arkeeper.core.membership.GracePeriod;
@@ -14,6 +13,7 @@ import io.arkeeper.core.membership.MembershipStep.Change;
 import io.arkeeper.core.membership.Scale;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.config.AuthSettings;
+import io.arkeeper.member.config.MemberOptions;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.TlsSettings;
 import io.arkeeper.member.http.MemberHttp;
@@ -32,8 +32,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -68,24 +68,17 @@ public final class TestMember implements AutoCloseable {
     public static MemberSettings settings(Path root, int ordinal, int servers) throws IOException {
         Path config = Files.createDirectories(root.resolve("config"));
         Files.writeString(config.resolve("ensemble.properties"), "servers=" + servers + "\n");
+        MemberProperties given =
+                new MemberProperties(Map.of("tickTimeMs", "500", "purgeHours", "0", "logLevel", "WARN"));
         return new MemberSettings(
                 new MemberIdentity("test", "zk", ordinal),
                 new Topology("test", "zk", "zk-headless", "cluster.local", Ports.DEFAULT, servers),
-                new ZooCfg(
-                        new QuorumTimings(Duration.ofMillis(500), 10, 5),
-                        60,
-                        3,
-                        0,
-                        new TreeMap<>(),
-                        Limits.DEFAULT,
-                        false),
+                ZooCfg.read(given),
                 root.resolve("zk-" + ordinal),
                 Optional.empty(),
                 config,
                 Optional.of("127.0.77." + (ordinal + 1)),
-                LogLevel.WARN,
-                LogFormat.TEXT,
-                false,
+                MemberOptions.read(given),
                 Optional.empty(),
                 NO_AUTHENTICATION,
                 GracePeriod.DEFAULT);
@@ -107,9 +100,7 @@ public final class TestMember implements AutoCloseable {
                 txnLog,
                 settings.config(),
                 bindAddress,
-                settings.logLevel(),
-                settings.logFormat(),
-                settings.events(),
+                settings.options(),
                 tls,
                 auth,
                 grace);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -84,6 +85,7 @@ final class EverythingTest {
         set.addAll(changed(Everything.EPHEMERAL));
         set.addAll(SET_BY.keySet());
         set.addAll(SET_BY_NONE.keySet());
+        set.addAll(linesOfMemberProperties());
 
         assertThat(set).containsExactlyInAnyOrderElementsOf(expected);
     }
@@ -152,6 +154,18 @@ final class EverythingTest {
 
     private static Object yaml(String text) {
         return new Load(LoadSettings.builder().build()).loadFromString(text);
+    }
+
+    /** One loop in the chart writes all of them, and SettingsReaderTest shows that members read each one. */
+    private static List<String> linesOfMemberProperties() throws IOException {
+        return ((List<?>) JSON.std
+                        .mapFrom(read(CHART.resolve("files/values.json")))
+                        .get("member"))
+                .stream()
+                        .map(value -> (Map<?, ?>) value)
+                        .filter(value -> !(Boolean) value.get("always"))
+                        .map(value -> (String) value.get("value"))
+                        .toList();
     }
 
     private static Set<String> schemaLeaves() throws IOException {

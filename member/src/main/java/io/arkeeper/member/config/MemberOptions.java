@@ -1,0 +1,20 @@
+package io.arkeeper.member.config;
+
+import io.arkeeper.core.MemberProperties;
+import io.arkeeper.member.log.LogFormat;
+import io.arkeeper.member.log.LogLevel;
+
+/**
+ * The chart's values for the member itself. Those for the embedded server are in {@link io.arkeeper.core.ZooCfg}.
+ *
+ * @param events whether changes of the membership are reported as Events in Kubernetes
+ */
+public record MemberOptions(LogLevel logLevel, LogFormat logFormat, boolean events) {
+
+    public static MemberOptions read(MemberProperties given) {
+        return new MemberOptions(
+                given.choice("logLevel", LogLevel.INFO),
+                given.choice("logFormat", LogFormat.TEXT),
+                given.truth("events", false));
+    }
+}

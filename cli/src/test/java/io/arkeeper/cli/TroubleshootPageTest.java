@@ -2,8 +2,8 @@ package io.arkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.local.MemberExit;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.testing.ManualPage;
 import io.arkeeper.testing.SourceCode;
 import java.util.List;
@@ -31,7 +31,8 @@ final class TroubleshootPageTest {
                 .extracting(List::getFirst)
                 .containsAll(IntStream.range(0, 256)
                         .boxed()
-                        .flatMap(code -> MemberExit.ofCode(code).map(exit -> code + ", " + exit.meaning()).stream())
+                        .flatMap(code ->
+                                MemberExit.permanentFailure(code).map(exit -> code + ", " + exit.summary()).stream())
                         .toList());
     }
 

@@ -1,6 +1,7 @@
 package io.arkeeper.member;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.member.database.DatabaseFiles;
 import io.arkeeper.member.database.DatabaseReport;
@@ -38,17 +39,17 @@ final class DatabaseCheck {
         this.err = err;
     }
 
-    ExitCode run(List<String> arguments) {
+    MemberExit run(List<String> arguments) {
         try {
             read(arguments);
             return check();
         } catch (IllegalArgumentException e) {
             err.println("error: " + e.getMessage());
-            return ExitCode.BAD_CONFIGURATION;
+            return MemberExit.BAD_CONFIGURATION;
         } catch (IOException e) {
             err.println("error: the disk cannot be read (%s), so the files cannot be checked; see the node's log"
                     .formatted(e));
-            return ExitCode.DISK_NOT_WRITABLE;
+            return MemberExit.DISK_NOT_WRITABLE;
         }
     }
 
@@ -94,7 +95,7 @@ final class DatabaseCheck {
         };
     }
 
-    private ExitCode check() throws IOException {
+    private MemberExit check() throws IOException {
         List<DatabaseFiles> databases = new ArrayList<>();
         for (Path directory : directories) {
             DatabaseFiles files = VolumeLayout.of(directory, txnLog);
@@ -125,6 +126,6 @@ final class DatabaseCheck {
             out.println(JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(all));
         }
         out.flush();
-        return sound ? ExitCode.OK : ExitCode.DATABASE_UNREADABLE;
+        return sound ? MemberExit.OK : MemberExit.DATABASE_UNREADABLE;
     }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.member;
 
 import io.arkeeper.core.InvalidSettings;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.SettingsReader;
 import io.arkeeper.member.http.HttpLimits;
@@ -36,7 +37,7 @@ public final class Main {
     private static final String LARGEST_REQUEST =
             "jute.maxbuffer"; // read once, when the first of its classes is loaded
 
-    private final AtomicReference<ExitCode> code = new AtomicReference<>(ExitCode.OK);
+    private final AtomicReference<MemberExit> code = new AtomicReference<>(MemberExit.OK);
 
     private Main() {}
 
@@ -57,11 +58,11 @@ public final class Main {
     }
 
     /** Runs a command of this program other than the member. */
-    private static ExitCode program(List<String> arguments) {
+    private static MemberExit program(List<String> arguments) {
         if (!arguments.getFirst().equals("check")) {
             System.err.printf(
                     "error: unknown argument '%s', expected none or %s%n", arguments.getFirst(), DatabaseCheck.USAGE);
-            return ExitCode.BAD_CONFIGURATION;
+            return MemberExit.BAD_CONFIGURATION;
         }
         Logging.configure(LogLevel.ERROR, LogFormat.TEXT);
         return new DatabaseCheck(System.getenv(), System.out, System.err).run(arguments.subList(1, arguments.size()));
@@ -81,12 +82,12 @@ public final class Main {
             live(settings, startedAt);
         } catch (InvalidSettings e) {
             e.problems().forEach(LOG::error);
-            code.set(ExitCode.BAD_CONFIGURATION);
+            code.set(MemberExit.BAD_CONFIGURATION);
         } catch (MemberFailure e) {
             fail(e);
         } catch (RuntimeException | Error e) {
             LOG.error("this is a bug in Arkeeper; please report it with this stack trace", e);
-            code.set(ExitCode.UNEXPECTED);
+            code.set(MemberExit.UNEXPECTED);
         }
         System.exit(code.get().number());
     }
@@ -118,7 +119,7 @@ public final class Main {
         try {
             member.run();
         } catch (MemberFailure e) {
-            if (e.code() != ExitCode.DATABASE_UNREADABLE) {
+            if (e.code() != MemberExit.DATABASE_UNREADABLE) {
                 throw e;
             }
             fail(e);
@@ -129,7 +130,7 @@ public final class Main {
 
     /** The kubelet ends a process that takes too long only if it told the process to stop. */
     private void exitCleanly(Duration longest) {
-        code.set(ExitCode.OK);
+        code.set(MemberExit.OK);
         Thread.ofPlatform().daemon().name("exit-in-time").start(() -> {
             LockSupport.parkNanos(longest.toNanos());
             LOG.error("did not stop within {}s; exiting now", longest.toSeconds());
@@ -139,7 +140,7 @@ public final class Main {
     }
 
     private void fail(MemberFailure failure) {
-        if (failure.code() == ExitCode.UNEXPECTED) {
+        if (failure.code() == MemberExit.UNEXPECTED) {
             LOG.error(failure.getMessage(), failure);
         } else {
             LOG.error(failure.getMessage());
@@ -150,7 +151,7 @@ public final class Main {
     /** Kubernetes sends SIGTERM, after which the JVM would exit with 143 although the stop succeeded. */
     private void stopCleanly(Member member) {
         member.stop();
-        if (code.get() == ExitCode.OK) {
+        if (code.get() == MemberExit.OK) {
             LOG.info("stopped"); // after a failure, its reason stays the last line
         }
         Runtime.getRuntime().halt(code.get().number());
@@ -163,7 +164,7 @@ public final class Main {
         LOG.error(
                 "ZooKeeper asks to end the process with its code {}; see the lines above for the reason",
                 zooKeeperCode);
-        code.compareAndSet(ExitCode.OK, ExitCode.UNEXPECTED);
+        code.compareAndSet(MemberExit.OK, MemberExit.UNEXPECTED);
         exitInBackground();
     }
 

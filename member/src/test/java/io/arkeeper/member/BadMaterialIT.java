@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.TlsSettings;
 import io.arkeeper.member.config.TlsSettings.ClientAuth;
@@ -148,7 +149,7 @@ final class BadMaterialIT {
                     MemberFailure.class, () -> TestMember.start(settings()).close());
 
             assertThat(failure).as(kind.getKey()).isNotNull();
-            assertThat(failure.code()).isEqualTo(ExitCode.BAD_CONFIGURATION);
+            assertThat(failure.code()).isEqualTo(MemberExit.BAD_CONFIGURATION);
             assertThat(failure.getMessage())
                     .startsWith("the certificates in %s cannot be used: ".formatted(secret.directory()))
                     .contains(kind.getKey());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.membership.Scale;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.lifecycle.Member;
@@ -65,7 +66,7 @@ final class DisksIT {
         Files.move(root.resolve("txn-log"), root.resolve("lost"));
         try (TestMember robbed = TestMember.start(settings)) {
             MemberFailure failure = robbed.failure();
-            assertThat(failure.code()).isEqualTo(ExitCode.FOREIGN_DISK);
+            assertThat(failure.code()).isEqualTo(MemberExit.FOREIGN_DISK);
             assertThat(failure).hasMessageStartingWith("the transaction log's volume is empty while the data volume");
         }
     }
@@ -87,7 +88,7 @@ final class DisksIT {
                             + " Give each pod the volume claim of its own name, or empty this volume if its data"
                             + " is no longer needed")
                     .extracting(MemberFailure::code)
-                    .isEqualTo(ExitCode.FOREIGN_DISK);
+                    .isEqualTo(MemberExit.FOREIGN_DISK);
         }
         assertThat(root.resolve("zk-0/data")).isEmptyDirectory();
         assertThat(root.resolve("zk-0/conf")).doesNotExist();
@@ -104,7 +105,7 @@ final class DisksIT {
                     .hasMessage("the volume's myid is 3, expected 1 for test/zk-0; nothing was changed on it. This is"
                             + " another member's volume: give each pod the volume claim of its own name")
                     .extracting(MemberFailure::code)
-                    .isEqualTo(ExitCode.FOREIGN_DISK);
+                    .isEqualTo(MemberExit.FOREIGN_DISK);
         }
     }
 
@@ -132,7 +133,7 @@ final class DisksIT {
                     .hasMessageContaining(
                             "nothing was changed. If the other members serve, run 'arkeeper member resync'")
                     .extracting(MemberFailure::code)
-                    .isEqualTo(ExitCode.DATABASE_UNREADABLE);
+                    .isEqualTo(MemberExit.DATABASE_UNREADABLE);
         }
         assertThat(Files.readAllBytes(log)).isEqualTo(damaged);
     }
@@ -150,7 +151,7 @@ final class DisksIT {
             assertThat(again.failure())
                     .hasMessageStartingWith("the database cannot be read: %s at byte ".formatted(snapshot))
                     .extracting(MemberFailure::code)
-                    .isEqualTo(ExitCode.DATABASE_UNREADABLE);
+                    .isEqualTo(MemberExit.DATABASE_UNREADABLE);
         }
         assertThat(snapshot).content().isEqualTo("ZKSN\n");
     }
@@ -191,7 +192,7 @@ final class DisksIT {
                     .hasMessage("%s is locked by another process; stop the other member that uses this volume"
                             .formatted(settings.data()))
                     .extracting(MemberFailure::code)
-                    .isEqualTo(ExitCode.DISK_IN_USE);
+                    .isEqualTo(MemberExit.DISK_IN_USE);
         }
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.client.UserClients;
 import io.arkeeper.member.testing.MemberProcess;
 import io.arkeeper.member.testing.TestNames;
@@ -250,7 +251,7 @@ final class KerberosIT {
     void aMemberDoesNotStartWithAKeytabThatCannotBeUsed() throws Exception {
         Files.delete(mounted);
         try (MemberProcess member = start()) {
-            assertThat(member.exitCode()).isEqualTo(ExitCode.BAD_CONFIGURATION.number());
+            assertThat(member.exitCode()).isEqualTo(MemberExit.BAD_CONFIGURATION.number());
             assertThat(member.log())
                     .contains(
                             "the keytab cannot be used: %s cannot be read (NoSuchFileException); the Secret needs the key krb5.keytab, readable by the member"
@@ -258,7 +259,7 @@ final class KerberosIT {
         }
         put(kdc.keytab("somebody"));
         try (MemberProcess member = start()) {
-            assertThat(member.exitCode()).isEqualTo(ExitCode.BAD_CONFIGURATION.number());
+            assertThat(member.exitCode()).isEqualTo(MemberExit.BAD_CONFIGURATION.number());
             assertThat(member.log()).contains("has no key for " + SERVICE + "@" + Kdc.REALM);
         }
     }

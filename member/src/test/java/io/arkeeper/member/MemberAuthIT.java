@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.member.client.UserClients;
 import io.arkeeper.member.config.AuthSettings;
@@ -204,7 +205,7 @@ final class MemberAuthIT {
                         "the users in %s cannot be used: the user app has no password; give it one of 12 characters or more"
                                 .formatted(users.directory()))
                 .extracting(failure -> ((MemberFailure) failure).code())
-                .isEqualTo(ExitCode.BAD_CONFIGURATION);
+                .isEqualTo(MemberExit.BAD_CONFIGURATION);
     }
 
     @Test

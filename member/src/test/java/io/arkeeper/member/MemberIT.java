@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.Ports;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.lifecycle.Member;
@@ -198,7 +199,7 @@ final class MemberIT {
                         .hasMessage("leaderElectionPort 3888 cannot be bound on 127.0.77.1 (Address already in use);"
                                 + " stop the process that uses it or set leaderElectionPort")
                         .extracting(MemberFailure::code)
-                        .isEqualTo(ExitCode.PORT_IN_USE);
+                        .isEqualTo(MemberExit.PORT_IN_USE);
             }
         }
     }

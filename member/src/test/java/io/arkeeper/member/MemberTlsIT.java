@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.tls.TlsMaterial;
 import io.arkeeper.member.client.TlsClients;
 import io.arkeeper.member.config.MemberSettings;
@@ -393,7 +394,7 @@ final class MemberTlsIT {
 
         MemberFailure failure = catchThrowableOfType(MemberFailure.class, () -> start(0, 1));
 
-        assertThat(failure.code()).isEqualTo(ExitCode.BAD_CONFIGURATION);
+        assertThat(failure.code()).isEqualTo(MemberExit.BAD_CONFIGURATION);
         assertThat(failure)
                 .hasMessage(
                         ("the certificates in %s cannot be used: the certificate is for elsewhere.example and not for"

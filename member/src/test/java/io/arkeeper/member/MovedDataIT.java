@@ -3,6 +3,7 @@ package io.arkeeper.member;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
 import java.io.IOException;
@@ -155,7 +156,7 @@ final class MovedDataIT {
         Files.writeString(apart.resolve("log.1"), "b");
 
         try (TestMember member = TestMember.start(TestMember.settings(root, 0, 3))) {
-            assertThat(member.failure().code()).isEqualTo(ExitCode.FOREIGN_DISK);
+            assertThat(member.failure().code()).isEqualTo(MemberExit.FOREIGN_DISK);
             assertThat(member.failure()).hasMessageContaining("delete the one that is not this server's");
         }
         assertThat(together.resolve("log.1")).hasContent("a");

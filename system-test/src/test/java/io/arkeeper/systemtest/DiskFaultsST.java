@@ -2,7 +2,7 @@ package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class DiskFaultsST {
         ensemble.awaitReady();
         writes.awaitMore(20);
         writes.stopAndCheck(ensemble);
-        assertThat(ensemble.ask(wiped).map(MemberView::role)).contains("follower");
+        assertThat(ensemble.ask(wiped).map(MemberReport::role)).contains("follower");
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.core.database.DatabaseState;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -173,6 +173,6 @@ final class FullDiskST {
 
         await().atMost(Duration.ofSeconds(30)).until(() -> ensemble.statuses().stream()
                 .anyMatch(status -> status.pod().equals(pod) && status.reason().contains("is almost full")));
-        assertThat(ensemble.ask(pod).map(MemberView::ready)).contains(true);
+        assertThat(ensemble.ask(pod).map(MemberReport::ready)).contains(true);
     }
 }

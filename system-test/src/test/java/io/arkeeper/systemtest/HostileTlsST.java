@@ -3,8 +3,10 @@ package io.arkeeper.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.local.PodStatus;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.TlsReport;
 import io.arkeeper.systemtest.hostile.Attacker;
 import io.arkeeper.systemtest.hostile.Malformed;
 import io.arkeeper.systemtest.hostile.Pace;
@@ -44,9 +46,9 @@ final class HostileTlsST {
     private Path root;
 
     private static boolean requiresTls(PodStatus pod) {
-        return MemberView.ask(pod.address(), Target.HTTP.port(), QUESTION)
-                .flatMap(MemberView::tls)
-                .filter(MemberView.Tls::required)
+        return MemberReports.ask(pod.address(), Target.HTTP.port(), QUESTION)
+                .flatMap(MemberReport::tls)
+                .filter(TlsReport::required)
                 .isPresent();
     }
 

@@ -3,7 +3,7 @@ package io.arkeeper.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.core.report.MemberReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -106,7 +106,7 @@ final class NameFaultsST {
             ensemble.pods().kill(follower);
             assertThat(ensemble.awaitReason(follower, "its own name"))
                     .endsWith("does not resolve; waiting for the headless Service and the name server");
-            assertThat(ensemble.ask(follower).map(MemberView::state)).contains("WAITING_FOR_NAME");
+            assertThat(ensemble.ask(follower).map(MemberReport::state)).contains("WAITING_FOR_NAME");
             writes.awaitMore(20);
             ensemble.pods().restoreNames();
 

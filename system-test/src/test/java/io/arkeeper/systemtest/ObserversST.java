@@ -2,8 +2,8 @@ package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.report.MemberReport;
 import java.nio.file.Path;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -38,7 +38,7 @@ final class ObserversST {
     }
 
     private EnsembleConfig config(String pod) {
-        return ensemble.ask(pod).flatMap(MemberView::config).orElseThrow();
+        return ensemble.ask(pod).flatMap(MemberReport::config).orElseThrow();
     }
 
     @Test

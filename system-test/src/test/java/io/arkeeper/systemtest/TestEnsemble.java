@@ -6,9 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.InstanceDirectory;
-import io.arkeeper.cli.local.LocalEnsemble;
 import io.arkeeper.cli.local.MemberDistribution;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.local.PodNetwork;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.pod.PodState;
@@ -16,6 +15,7 @@ import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.database.DatabaseState;
+import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.database.VolumeLayout;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.TestAuthority.Issued;
@@ -47,11 +47,11 @@ public final class TestEnsemble implements AutoCloseable {
     private static final Duration QUESTION = Duration.ofSeconds(1);
     private static final int HTTP = 8080;
 
-    private final LocalEnsemble pods;
+    private final TestPods pods;
     private final String manifest;
     private Map<String, String> memberProperties;
 
-    private TestEnsemble(LocalEnsemble pods, String manifest) {
+    private TestEnsemble(TestPods pods, String manifest) {
         this.pods = pods;
         this.manifest = manifest;
         this.memberProperties = pods.release().memberProperties();
@@ -71,8 +71,7 @@ public final class TestEnsemble implements AutoCloseable {
     private static TestEnsemble of(Path root, TestRelease release, MemberDistribution member) {
         String manifest = release.manifest();
         return new TestEnsemble(
-                new LocalEnsemble(release.read(manifest), member, new InstanceDirectory(root), release.network()),
-                manifest);
+                new TestPods(release.read(manifest), member, new InstanceDirectory(root), release.network()), manifest);
     }
 
     /** Three members of a distribution start, elect, lose a leader, serve a client, and end. */
@@ -165,7 +164,7 @@ public final class TestEnsemble implements AutoCloseable {
     void awaitObservers(String... observers) {
         Set<String> wanted = Set.of(observers);
         for (String pod : pods.release().voters()) {
-            eventually(pod + " knows observers " + wanted, () -> ask(pod).flatMap(MemberView::config)
+            eventually(pod + " knows observers " + wanted, () -> ask(pod).flatMap(MemberReport::config)
                     .filter(config -> config.observers().stream()
                             .map(id -> config.seats().get(id).podName())
                             .collect(Collectors.toSet())
@@ -216,7 +215,7 @@ public final class TestEnsemble implements AutoCloseable {
         Set<MemberId> wanted =
                 IntStream.range(0, servers).mapToObj(MemberId::ofOrdinal).collect(Collectors.toSet());
         for (String pod : names().subList(0, servers)) {
-            eventually(pod + " knows voters " + wanted, () -> ask(pod).filter(MemberView::ready)
+            eventually(pod + " knows voters " + wanted, () -> ask(pod).filter(MemberReport::ready)
                     .filter(view -> view.config()
                             .map(EnsembleConfig::voters)
                             .filter(wanted::equals)
@@ -226,7 +225,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits until the leader's configuration has the expected number of voters, and returns the leader. */
     String awaitVoterCount(String what, IntPredicate expected) {
-        return eventually(what, () -> leaderNow().filter(pod -> ask(pod).flatMap(MemberView::config)
+        return eventually(what, () -> leaderNow().filter(pod -> ask(pod).flatMap(MemberReport::config)
                 .filter(config -> expected.test(config.voters().size()))
                 .isPresent()));
     }
@@ -276,7 +275,7 @@ public final class TestEnsemble implements AutoCloseable {
         return manifest;
     }
 
-    public LocalEnsemble pods() {
+    public TestPods pods() {
         return pods;
     }
 
@@ -309,8 +308,8 @@ public final class TestEnsemble implements AutoCloseable {
         return pods.address(pod) + ":" + pods.port("client");
     }
 
-    Optional<MemberView> ask(String pod) {
-        return MemberView.ask(pods.address(pod), HTTP, QUESTION);
+    Optional<MemberReport> ask(String pod) {
+        return MemberReports.ask(pods.address(pod), HTTP, QUESTION);
     }
 
     /** A session with a timeout that is long enough for slow machines. */
@@ -376,7 +375,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits until the reason that a member reports contains {@code words}. */
     String awaitReason(String pod, String words) {
-        return eventually(pod + " says '" + words + "'", () -> ask(pod).map(MemberView::reason)
+        return eventually(pod + " says '" + words + "'", () -> ask(pod).map(MemberReport::reason)
                 .filter(reason -> reason.contains(words)));
     }
 

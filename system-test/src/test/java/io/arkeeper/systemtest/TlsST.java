@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.local.PodStatus;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.TlsReport;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -29,9 +31,9 @@ class TlsST {
     private Path root;
 
     private static boolean requiresTls(PodStatus pod) {
-        return MemberView.ask(pod.address(), 8080, QUESTION)
-                .flatMap(MemberView::tls)
-                .filter(MemberView.Tls::required)
+        return MemberReports.ask(pod.address(), 8080, QUESTION)
+                .flatMap(MemberReport::tls)
+                .filter(TlsReport::required)
                 .isPresent();
     }
 

@@ -16,11 +16,12 @@ import io.arkeeper.cli.kube.EnsembleSnapshot;
 import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.Streams;
 import io.arkeeper.cli.local.Instance;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.Pump;
 import io.arkeeper.cli.status.ClusterStatus;
 import io.arkeeper.cli.terminal.TextOutput;
+import io.arkeeper.core.report.MemberReport;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -166,7 +167,7 @@ public final class ZkCommand implements Callable<Integer> {
                 pod,
                 "127.0.0.1",
                 now.set().map(EnsembleSet::clientPort).orElseThrow(),
-                now.member(pod).flatMap(MemberView::controlPort).orElse(CONTROL_PORT),
+                now.member(pod).flatMap(MemberReport::controlPort).orElse(CONTROL_PORT),
                 isInteractive(command),
                 command);
         List<String> program = new ArrayList<>(JAVA);
@@ -219,8 +220,8 @@ public final class ZkCommand implements Callable<Integer> {
                 pod,
                 chosen.address(),
                 instance.port(Instance.CLIENT),
-                MemberView.ask(chosen.address(), instance.port(Instance.HTTP), MemberClient.SHORT)
-                        .flatMap(MemberView::controlPort)
+                MemberReports.ask(chosen.address(), instance.port(Instance.HTTP), MemberClient.SHORT)
+                        .flatMap(MemberReport::controlPort)
                         .orElse(CONTROL_PORT),
                 isInteractive(command),
                 command);

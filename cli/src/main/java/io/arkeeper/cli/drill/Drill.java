@@ -7,10 +7,10 @@ import io.arkeeper.cli.drill.DrillTarget.MemberPod;
 import io.arkeeper.cli.drill.DrillTarget.State;
 import io.arkeeper.cli.local.ClientProcess;
 import io.arkeeper.cli.local.EnsembleHealth;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.cli.terminal.Stopwatch;
 import io.arkeeper.cli.terminal.Timeline;
+import io.arkeeper.core.report.MemberReport;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +56,7 @@ final class Drill {
         }
         tell(before.sentence());
         DrillKeys keys = DrillKeys.at(Instant.now());
-        MemberView leader = before.leader().orElseThrow();
+        MemberReport leader = before.leader().orElseThrow();
         List<String> others = start.memberPods().stream()
                 .map(MemberPod::pod)
                 .filter(pod -> !pod.equals(leader.name()))
@@ -77,7 +77,7 @@ final class Drill {
         return readBack(keys, gap, first);
     }
 
-    private WriteGap stopTheLeader(ClientProcess background, String prefix, MemberView leader, EnsembleHealth before)
+    private WriteGap stopTheLeader(ClientProcess background, String prefix, MemberReport leader, EnsembleHealth before)
             throws InterruptedException {
         background.startWriting(prefix);
         Thread.sleep(STEADY_WRITES);
@@ -209,13 +209,13 @@ final class Drill {
                 .map(memberPod -> memberPod.pod()
                         + " "
                         + Optional.ofNullable(now.members().get(memberPod.pod()))
-                                .map(MemberView::role)
+                                .map(MemberReport::role)
                                 .orElse("no answer"))
                 .collect(Collectors.joining(", ")));
     }
 
     private static String epoch(EnsembleHealth health) {
-        return health.leader().flatMap(MemberView::epoch).map(String::valueOf).orElse("?");
+        return health.leader().flatMap(MemberReport::epoch).map(String::valueOf).orElse("?");
     }
 
     private static long millis(Stopwatch since) {

@@ -2,7 +2,7 @@ package io.arkeeper.cli.drill;
 
 import io.arkeeper.cli.local.ClientProcess;
 import io.arkeeper.cli.local.EnsembleHealth;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.core.report.MemberReport;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +17,7 @@ interface DrillTarget {
     record MemberPod(String pod, String incarnation, boolean ready) {}
 
     /** The ensemble at one moment. */
-    record State(List<MemberPod> memberPods, Map<String, MemberView> members, EnsembleHealth health) {
+    record State(List<MemberPod> memberPods, Map<String, MemberReport> members, EnsembleHealth health) {
 
         MemberPod memberPod(String pod) {
             return memberPods.stream()

@@ -11,7 +11,8 @@ import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.kube.PodView;
 import io.arkeeper.cli.local.ClientProcess;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.TlsReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ final class KubernetesDrillTarget implements DrillTarget {
     @Override
     public ClientProcess clientOfAll(String host) {
         EnsembleSnapshot now = snapshot();
-        MemberView leader = now.health()
+        MemberReport leader = now.health()
                 .leader()
                 .filter(member -> member.config().isPresent())
                 .orElseThrow(() ->
@@ -68,8 +69,8 @@ final class KubernetesDrillTarget implements DrillTarget {
     }
 
     /** With TLS alone, a member's clientPort can be reached only from its own pod. */
-    static List<String> arguments(MemberView leader, int clientPort) {
-        Optional<Integer> securePort = leader.tls().flatMap(MemberView.Tls::securePort);
+    static List<String> arguments(MemberReport leader, int clientPort) {
+        Optional<Integer> securePort = leader.tls().flatMap(TlsReport::securePort);
         String connect = leader.config().orElseThrow().seats().values().stream()
                 .map(seat -> seat.host() + ":" + securePort.orElse(clientPort))
                 .collect(Collectors.joining(","));

@@ -4,10 +4,10 @@ import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.local.ClientProcess;
 import io.arkeeper.cli.local.EnsembleHealth;
 import io.arkeeper.cli.local.Instance;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.ProcessId;
 import io.arkeeper.cli.status.Members;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class LocalDrillTarget implements DrillTarget {
     @Override
     public State state() {
         Instance now = instance();
-        Map<String, MemberView> members = Members.ask(now);
+        Map<String, MemberReport> members = Members.ask(now);
         return new State(
                 now.pods().stream().map(LocalDrillTarget::memberPod).toList(),
                 members,

@@ -3,8 +3,9 @@ package io.arkeeper.cli.kube;
 import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.PodView.Ended;
 import io.arkeeper.cli.local.EnsembleHealth;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.local.Plural;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.TlsReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,8 +68,8 @@ public final class Doctor {
     private void certificates() {
         for (PodCondition condition : snapshot.conditions()) {
             snapshot.member(condition.pod())
-                    .flatMap(MemberView::tls)
-                    .flatMap(MemberView.Tls::warning)
+                    .flatMap(MemberReport::tls)
+                    .flatMap(TlsReport::warning)
                     .ifPresent(warning -> found(
                             "%s: %s.".formatted(condition.pod(), warning),
                             "correct the Secret; members read it again within two minutes and need no restart (for"
@@ -79,7 +80,7 @@ public final class Doctor {
     private void users() {
         for (PodCondition condition : snapshot.conditions()) {
             snapshot.member(condition.pod())
-                    .flatMap(MemberView::authWarning)
+                    .flatMap(member -> member.auth().warning())
                     .ifPresent(warning -> found(
                             "%s: %s.".formatted(condition.pod(), warning),
                             "correct it as the message says; members read a Secret again within two minutes"
@@ -155,7 +156,7 @@ public final class Doctor {
 
     private void configuration() {
         Set<String> versions = new TreeSet<>();
-        snapshot.members().values().stream().filter(MemberView::ready).forEach(member -> member.configVersion()
+        snapshot.members().values().stream().filter(MemberReport::ready).forEach(member -> member.configVersion()
                 .ifPresent(versions::add));
         if (versions.size() > 1) {
             found(
@@ -188,6 +189,7 @@ public final class Doctor {
 
     private void disks() {
         snapshot.members().forEach((pod, member) -> member.disk()
+                .usage()
                 .filter(disk -> disk.usedPercent() >= DISK_ALMOST_FULL_PERCENT)
                 .ifPresent(disk -> found(
                         "%s: its volume is %d%% full.".formatted(pod, disk.usedPercent()),

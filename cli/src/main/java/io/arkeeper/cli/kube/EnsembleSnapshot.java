@@ -12,12 +12,12 @@ import io.arkeeper.cli.kube.PodCondition.Unschedulable;
 import io.arkeeper.cli.kube.PodCondition.WithoutImage;
 import io.arkeeper.cli.kube.PodCondition.WithoutVolume;
 import io.arkeeper.cli.local.EnsembleHealth;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.local.MembershipChange;
-import io.arkeeper.cli.local.MembershipView;
 import io.arkeeper.cli.local.UnansweredVoters;
 import io.arkeeper.cli.local.WantedMembers;
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.MembershipView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -54,7 +54,7 @@ public record EnsembleSnapshot(
         List<EventView> events,
         Optional<Budget> budget,
         Optional<HelmRelease> release,
-        Map<String, MemberView> members,
+        Map<String, MemberReport> members,
         Optional<MissingRight> missingRight,
         List<ManualEdit> edits,
         Optional<MembershipView> membership) {
@@ -140,7 +140,7 @@ public record EnsembleSnapshot(
         return pods.stream().filter(found -> found.name().equals(pod)).findFirst();
     }
 
-    public Optional<MemberView> member(String pod) {
+    public Optional<MemberReport> member(String pod) {
         return Optional.ofNullable(members.get(pod));
     }
 

@@ -6,9 +6,11 @@ import static io.arkeeper.cli.kube.ParallelRequests.ask;
 import io.arkeeper.cli.kube.Cluster.PodName;
 import io.arkeeper.cli.kube.EnsembleSnapshot.Budget;
 import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.cli.local.MemberView;
-import io.arkeeper.cli.local.MembershipView;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.report.EnsembleReport;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.MembershipView;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -25,7 +27,6 @@ import java.util.stream.Stream;
 public final class EnsembleSnapshotReader {
 
     static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(2);
-    private static final String MEMBER = "/api/v1/member";
     private static final String PORT_FORWARD = "pods/portforward";
 
     private final Cluster cluster;
@@ -70,9 +71,9 @@ public final class EnsembleSnapshotReader {
                 : now.health().leader().flatMap(leader -> {
                     PodName pod = new PodName(namespace, leader.name());
                     int port = now.set().orElseThrow().httpPort();
-                    return MembershipView.read(cluster.ask(pod, port, MembershipView.PATH, MEMBER_TIMEOUT)
+                    return MemberReports.readMembership(cluster.ask(pod, port, EnsembleReport.PATH, MEMBER_TIMEOUT)
                             .orFromControlPort(
-                                    controlPort -> cluster.ask(pod, controlPort, MembershipView.PATH, MEMBER_TIMEOUT)));
+                                    controlPort -> cluster.ask(pod, controlPort, EnsembleReport.PATH, MEMBER_TIMEOUT)));
                 });
     }
 
@@ -207,7 +208,7 @@ public final class EnsembleSnapshotReader {
      *
      * @param refused whether the API server refused a connection to one of them
      */
-    private record Answers(Map<String, MemberView> byPod, boolean refused) {}
+    private record Answers(Map<String, MemberReport> byPod, boolean refused) {}
 
     /** The missing right because of which members do not answer: their pods are ready, or connections are refused. */
     private Optional<MissingRight> missingRight(List<PodView> pods, Answers answers) {
@@ -223,14 +224,14 @@ public final class EnsembleSnapshotReader {
     }
 
     private Answers answers(List<EnsembleSet> sets, List<PodView> pods) {
-        Map<String, CompletableFuture<Optional<MemberView>>> asked = new LinkedHashMap<>();
+        Map<String, CompletableFuture<Optional<MemberReport>>> asked = new LinkedHashMap<>();
         pods.stream()
                 .filter(pod -> !sets.isEmpty() && (pod.runs() || isBeingRemoved(pod, sets)))
                 .forEach(pod -> asked.put(
                         pod.name(), ask(() -> member(pod.name(), sets.getFirst().httpPort()))));
-        Map<String, MemberView> answers = new LinkedHashMap<>();
+        Map<String, MemberReport> answers = new LinkedHashMap<>();
         boolean refused = false;
-        for (Map.Entry<String, CompletableFuture<Optional<MemberView>>> each : asked.entrySet()) {
+        for (Map.Entry<String, CompletableFuture<Optional<MemberReport>>> each : asked.entrySet()) {
             try {
                 answer(each.getValue()).ifPresent(member -> answers.put(each.getKey(), member));
             } catch (ClusterFailure e) {
@@ -250,10 +251,10 @@ public final class EnsembleSnapshotReader {
                 && sets.stream().noneMatch(set -> set.podNames().contains(pod.name()));
     }
 
-    private Optional<MemberView> member(String pod, int port) {
+    private Optional<MemberReport> member(String pod, int port) {
         PodName name = new PodName(namespace, pod);
-        HttpGet.Answer answer = cluster.ask(name, port, MEMBER, MEMBER_TIMEOUT)
-                .orFromControlPort(controlPort -> cluster.ask(name, controlPort, MEMBER, MEMBER_TIMEOUT));
-        return answer.isSuccess() ? MemberView.read(answer.body()) : Optional.empty();
+        HttpGet.Answer answer = cluster.ask(name, port, MemberReport.PATH, MEMBER_TIMEOUT)
+                .orFromControlPort(controlPort -> cluster.ask(name, controlPort, MemberReport.PATH, MEMBER_TIMEOUT));
+        return MemberReports.read(answer);
     }
 }

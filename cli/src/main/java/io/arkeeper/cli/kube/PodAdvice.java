@@ -11,8 +11,8 @@ import io.arkeeper.cli.kube.PodCondition.Starting;
 import io.arkeeper.cli.kube.PodCondition.Unschedulable;
 import io.arkeeper.cli.kube.PodCondition.WithoutImage;
 import io.arkeeper.cli.kube.PodCondition.WithoutVolume;
-import io.arkeeper.cli.local.MemberExit;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.MemberExit;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,6 +21,7 @@ final class PodAdvice {
 
     static final String MORE_SPACE = "make the volume larger, by the size in its claim if the storage class allows it;"
             + " snapRetain 3 and purgeHours 1 keep the least data";
+    private static final String READ_LOG = "read the log of its last run: `kubectl logs --previous`";
 
     private static final Duration LONG = Duration.ofSeconds(60); // a healthy member serves within seconds
 
@@ -158,7 +159,7 @@ final class PodAdvice {
         if (condition.last().reason().equals("OOMKilled")) {
             return "raise resources.limits.memory (heap plus 1 GiB is safe), or lower heap";
         }
-        return MemberExit.ofCode(condition.last().exitCode())
+        return MemberExit.permanentFailure(condition.last().exitCode())
                 .map(exit -> switch (exit) {
                     case BAD_CONFIGURATION ->
                         "its log's last line names the setting: correct the values and run `upgrade`";
@@ -173,7 +174,8 @@ final class PodAdvice {
                                 + " it from the leader";
                     case PORT_IN_USE -> "its log names the port: choose another in the values";
                     case DISK_IN_USE -> "another process uses the volume: two pods must not share one";
+                    case OK, UNEXPECTED -> READ_LOG;
                 })
-                .orElse("read the log of its last run: `kubectl logs --previous`");
+                .orElse(READ_LOG);
     }
 }

@@ -2,10 +2,10 @@ package io.arkeeper.cli.kube;
 
 import io.arkeeper.cli.kube.PodView.Ended;
 import io.arkeeper.cli.kube.PodView.Waiting;
-import io.arkeeper.cli.local.MemberExit;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.local.Plural;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.report.MemberReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -132,7 +132,7 @@ public sealed interface PodCondition {
                     .<PodCondition>map(last -> new Crashing(name, last, pod.restarts()))
                     .orElseGet(() -> starting(pod, snapshot));
         }
-        Optional<MemberView> member = snapshot.member(name);
+        Optional<MemberReport> member = snapshot.member(name);
         if (member.isEmpty()) {
             return new Silent(name, snapshot.missingRight());
         }
@@ -223,12 +223,14 @@ public sealed interface PodCondition {
         if (ended.reason().equals("OOMKilled")) {
             return "killed, out of memory";
         }
-        return MemberExit.ofCode(ended.exitCode()).map(MemberExit::meaning).orElseGet(() -> switch (ended.exitCode()) {
-            case 0 -> "a normal stop";
-            case 1 -> "an unexpected failure; its log has a stack trace";
-            case 137 -> "killed";
-            case 143 -> "terminated";
-            default -> ended.reason().isEmpty() ? "unknown" : ended.reason();
-        });
+        return MemberExit.permanentFailure(ended.exitCode())
+                .map(MemberExit::summary)
+                .orElseGet(() -> switch (ended.exitCode()) {
+                    case 0 -> "a normal stop";
+                    case 1 -> "an unexpected failure; its log has a stack trace";
+                    case 137 -> "killed";
+                    case 143 -> "terminated";
+                    default -> ended.reason().isEmpty() ? "unknown" : ended.reason();
+                });
     }
 }

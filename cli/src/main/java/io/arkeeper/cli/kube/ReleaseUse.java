@@ -1,7 +1,7 @@
 package io.arkeeper.cli.kube;
 
 import io.arkeeper.cli.kube.HelmRelease.Remedy;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.core.report.MemberReport;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -20,7 +20,7 @@ public final class ReleaseUse {
         return now.pods().stream()
                 .filter(pod -> !pod.deleting())
                 .filter(pod -> pod.ready()
-                        || now.member(pod.name()).filter(MemberView::ready).isPresent())
+                        || now.member(pod.name()).filter(MemberReport::ready).isPresent())
                 .map(pod -> pod.name() + " serves")
                 .findFirst();
     }

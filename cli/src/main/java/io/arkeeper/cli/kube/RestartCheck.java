@@ -1,9 +1,9 @@
 package io.arkeeper.cli.kube;
 
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Seat;
+import io.arkeeper.core.report.MemberReport;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class RestartCheck {
             return Optional.empty(); // the update may fix a pod that cannot start
         }
         Set<MemberId> serving = now.members().values().stream()
-                .filter(MemberView::ready)
+                .filter(MemberReport::ready)
                 .map(member -> new MemberId(member.id()))
                 .collect(Collectors.toCollection(HashSet::new));
         for (String pod : restarts) {
@@ -62,7 +62,7 @@ public final class RestartCheck {
     }
 
     private static boolean serves(EnsembleSnapshot now, String pod) {
-        return now.member(pod).filter(MemberView::ready).isPresent();
+        return now.member(pod).filter(MemberReport::ready).isPresent();
     }
 
     private static boolean isVoter(EnsembleConfig config, String pod) {

@@ -2,7 +2,7 @@ package io.arkeeper.cli.kube;
 
 import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.local.EnsembleHealth;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.core.report.MemberReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,9 +47,9 @@ public final class RollPlan {
         if (!health.hasQuorum() || health.serving() < health.voters()) {
             return new Wait(health.sentence());
         }
-        Optional<MemberView> leader = health.leader();
-        Optional<MemberView> behind = now.members().values().stream()
-                .filter(member -> !member.epoch().equals(leader.flatMap(MemberView::epoch)))
+        Optional<MemberReport> leader = health.leader();
+        Optional<MemberReport> behind = now.members().values().stream()
+                .filter(member -> !member.epoch().equals(leader.flatMap(MemberReport::epoch)))
                 .findFirst();
         if (behind.isPresent()) {
             return new Wait("%s has not reached the leader's epoch"
@@ -63,7 +63,7 @@ public final class RollPlan {
         if (!replaced.isEmpty()) {
             return nextWithKubernetes(left, replaced);
         }
-        String leading = leader.map(MemberView::name).orElse("");
+        String leading = leader.map(MemberReport::name).orElse("");
         return left.stream()
                 .filter(pod -> !pod.equals(leading))
                 .max(Comparator.comparing(now::isObserver).thenComparing(Comparator.naturalOrder()))

@@ -1,6 +1,5 @@
 package io.arkeeper.cli.kube;
 
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Ports;
@@ -11,6 +10,7 @@ import io.arkeeper.core.membership.MembershipPlanner;
 import io.arkeeper.core.membership.MembershipStep;
 import io.arkeeper.core.membership.MembershipStep.Change;
 import io.arkeeper.core.membership.Presence;
+import io.arkeeper.core.report.MemberReport;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class ScaleCheck {
      */
     public static Optional<String> obstacle(EnsembleSnapshot now, int servers, Set<String> unavailable) {
         Optional<EnsembleConfig> config = now.config();
-        Optional<MemberView> leader = now.health().leader();
+        Optional<MemberReport> leader = now.health().leader();
         if (config.isEmpty() || leader.isEmpty()) {
             return Optional.empty(); // an ensemble that has not formed has no member to remove
         }

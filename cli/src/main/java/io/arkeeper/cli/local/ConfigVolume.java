@@ -13,17 +13,17 @@ import java.util.stream.Stream;
  * A ConfigMap as files, the way the kubelet writes it: each entry is a link into {@code ..data}, itself a link to a
  * directory, so that all entries change in one step.
  */
-final class ConfigVolume {
+public final class ConfigVolume {
 
     private static final String CURRENT = "..data";
 
     private final Path directory;
 
-    ConfigVolume(Path directory) {
+    public ConfigVolume(Path directory) {
         this.directory = directory;
     }
 
-    void write(Map<String, String> entries) throws IOException {
+    public void write(Map<String, String> entries) throws IOException {
         Files.createDirectories(directory);
         Path current = directory.resolve(CURRENT);
         Path before = Files.isSymbolicLink(current) ? directory.resolve(Files.readSymbolicLink(current)) : null;

@@ -2,6 +2,7 @@ package io.arkeeper.cli.local;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.report.MemberReport;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  * @param observers how many members have no vote
  * @param observing how many of these serve clients
  */
-public record EnsembleHealth(Optional<MemberView> leader, int voters, int serving, int observers, int observing) {
+public record EnsembleHealth(Optional<MemberReport> leader, int voters, int serving, int observers, int observing) {
 
     /**
      * The health, judged by the newest configuration any of the members knows.
@@ -26,15 +27,15 @@ public record EnsembleHealth(Optional<MemberView> leader, int voters, int servin
      * @param members those that answered
      * @param expected the wanted number of voters; used if no member knows a configuration yet
      */
-    public static EnsembleHealth of(Collection<MemberView> members, int expected) {
+    public static EnsembleHealth of(Collection<MemberReport> members, int expected) {
         Optional<EnsembleConfig> config = config(members);
         Set<MemberId> serving = members.stream()
-                .filter(MemberView::ready)
+                .filter(MemberReport::ready)
                 .map(member -> new MemberId(member.id()))
                 .collect(Collectors.toCollection(TreeSet::new));
         Set<MemberId> voting = config.map(EnsembleConfig::voters).orElse(Set.of());
         Set<MemberId> observers = config.map(EnsembleConfig::observers).orElse(Set.of());
-        Optional<MemberView> leader = members.stream()
+        Optional<MemberReport> leader = members.stream()
                 .filter(member -> member.ready() && member.role().equals("leader"))
                 .max(Comparator.comparingLong(member -> member.epoch().orElse(0L)));
         return new EnsembleHealth(
@@ -46,9 +47,9 @@ public record EnsembleHealth(Optional<MemberView> leader, int voters, int servin
     }
 
     /** The newest configuration that any of the members knows. */
-    public static Optional<EnsembleConfig> config(Collection<MemberView> members) {
+    public static Optional<EnsembleConfig> config(Collection<MemberReport> members) {
         return members.stream()
-                .map(MemberView::config)
+                .map(MemberReport::config)
                 .flatMap(Optional::stream)
                 .max(Comparator.comparingLong(EnsembleConfig::version));
     }

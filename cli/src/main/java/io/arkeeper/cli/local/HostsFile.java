@@ -1,6 +1,10 @@
 package io.arkeeper.cli.local;
 
 import io.arkeeper.cli.local.release.RenderedRelease;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -12,9 +16,24 @@ import java.util.StringJoiner;
  * <p>Every pod is known by its full name and the shortenings a pod's search domains allow; every Service by the
  * addresses of all pods.
  */
-final class HostsFile {
+public final class HostsFile {
 
     private HostsFile() {}
+
+    /** Replaces the file with the names and current addresses of all pods. */
+    public static void write(RenderedRelease release, PodNetwork network, Path file) throws IOException {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        release.pods().forEach(pod -> addresses.put(pod, network.address(release.id(pod))));
+        AtomicFile.write(file, text(release, release.clusterDomain(), addresses, machine()));
+    }
+
+    private static String machine() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+        } catch (IOException e) {
+            return "localhost";
+        }
+    }
 
     /**
      * The file's text.

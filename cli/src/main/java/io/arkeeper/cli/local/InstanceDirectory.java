@@ -46,7 +46,7 @@ public record InstanceDirectory(Path root) {
         return root.resolve("logs").resolve(pod + ".log");
     }
 
-    Path podVolume(String pod, String volume) {
+    public Path podVolume(String pod, String volume) {
         return root.resolve("pods").resolve(pod).resolve(volume);
     }
 

@@ -21,9 +21,6 @@ import java.util.stream.Collectors;
 
 /**
  * A release that runs on this machine: one process per pod, one address per process, names from a hosts file.
- *
- * <p>As in a cluster, pods can be deleted, killed, paused, moved to another address and cut off from DNS. {@link
- * #await} waits for the effect.
  */
 public final class LocalEnsemble implements AutoCloseable {
 
@@ -31,7 +28,6 @@ public final class LocalEnsemble implements AutoCloseable {
     private final InstanceDirectory directory;
     private final PodNetwork network;
     private final LocalKubelet kubelet;
-    private final Map<String, String> addresses = new ConcurrentHashMap<>();
     private final Map<String, PodRunner> runners = new LinkedHashMap<>();
     private final Map<String, PodStatus> statuses = new ConcurrentHashMap<>();
     private final List<Consumer<PodStatus>> listeners = new CopyOnWriteArrayList<>();
@@ -47,7 +43,6 @@ public final class LocalEnsemble implements AutoCloseable {
         try {
             Files.createDirectories(directory.supervisorLog().getParent());
             for (String pod : release.pods()) {
-                addresses.put(pod, network.address(release.id(pod)));
                 kubelet.provision(pod);
                 RotatingLog log = new RotatingLog(directory.log(pod), RotatingLog.LONGEST);
                 logs.add(log);
@@ -63,12 +58,12 @@ public final class LocalEnsemble implements AutoCloseable {
                                 InstantSource.system(),
                                 this::changed));
             }
-            writeHosts();
+            HostsFile.write(release, network, directory.hosts());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         runners.values().forEach(PodRunner::open);
-        automaticRestarts(true); // the first request makes every pod publish its status
+        requestAll(PodRunner::publishStatus);
     }
 
     /** Calls the listener at every change of a pod, in that pod's thread. */
@@ -121,67 +116,9 @@ public final class LocalEnsemble implements AutoCloseable {
                 .noneMatch(pod -> pod.state().hasProcess()));
     }
 
-    /** SIGTERM, as {@code kubectl delete pod}: a new pod replaces it. */
-    public void delete(String pod) {
-        runner(pod).delete().join();
-    }
-
-    /** SIGKILL, as at a crash or from the kernel's OOM killer. */
-    public void kill(String pod) {
-        runner(pod).kill().join();
-    }
-
-    /** SIGSTOP: the process hangs, its connections stay open. */
-    public void pause(String pod) {
-        signal(pod, "STOP");
-    }
-
-    public void resume(String pod) {
-        signal(pod, "CONT");
-    }
-
-    /** Whether pods that exit are restarted automatically. Otherwise they wait for {@link #start(String)}. */
-    public void automaticRestarts(boolean on) {
-        requestAll(runner -> runner.automaticRestarts(on));
-    }
-
     public String address(String pod) {
-        String address = addresses.get(pod);
-        if (address == null) {
-            throw new IllegalArgumentException("no pod is called " + pod + ", there are " + pods());
-        }
-        return address;
-    }
-
-    /** Gives a pod another address. Names resolve to it immediately; the pod listens there from its next start on. */
-    public void move(String pod, String address) {
-        address(pod);
-        network.move(release.id(pod), address);
-        addresses.put(pod, address);
-        writeHosts();
-    }
-
-    /** Removes all names, also the pods' own, until {@link #restoreNames()}, as in a DNS outage. */
-    public void loseNames() {
-        writeHosts("");
-    }
-
-    public void restoreNames() {
-        writeHosts();
-    }
-
-    /** Changes an entry of the ConfigMap that has it, as an upgrade of the release does. */
-    public void change(String entry, String text) {
-        change(Map.of(entry, text));
-    }
-
-    /** Changes entries of the ConfigMaps and Secrets that have them, each object in one step. */
-    public void change(Map<String, String> texts) {
-        try {
-            kubelet.change(texts);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        runner(pod);
+        return network.address(release.id(pod));
     }
 
     /** What clients connect to: every pod's address and client port. */
@@ -274,49 +211,10 @@ public final class LocalEnsemble implements AutoCloseable {
     }
 
     private PodRunner runner(String pod) {
-        address(pod);
-        return runners.get(pod);
-    }
-
-    private void signal(String pod, String name) {
-        ProcessId process = status(pod)
-                .process()
-                .orElseThrow(() -> new IllegalStateException(
-                        pod + " has no process: " + status(pod).reason()));
-        try {
-            int code = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
-                    .inheritIO()
-                    .start()
-                    .waitFor();
-            if (code != 0) {
-                throw new IllegalStateException("kill -%s %d ended with %d".formatted(name, process.pid(), code));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        PodRunner runner = runners.get(pod);
+        if (runner == null) {
+            throw new IllegalArgumentException("no pod is called " + pod + ", there are " + pods());
         }
-    }
-
-    private void writeHosts() {
-        Map<String, String> inOrder = new LinkedHashMap<>();
-        pods().forEach(pod -> inOrder.put(pod, address(pod)));
-        writeHosts(HostsFile.text(release, release.clusterDomain(), inOrder, machine()));
-    }
-
-    private void writeHosts(String text) {
-        try {
-            AtomicFile.write(directory.hosts(), text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String machine() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-        } catch (IOException e) {
-            return "localhost";
-        }
+        return runner;
     }
 }

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -32,7 +31,6 @@ final class LocalKubelet implements PodRunner.Launcher {
     private final InstanceDirectory directory;
     private final PodNetwork network;
     private final Function<String, String> addressOf;
-    private final Map<String, Map<String, String>> configMaps = new ConcurrentHashMap<>();
 
     LocalKubelet(
             RenderedRelease release,
@@ -45,7 +43,6 @@ final class LocalKubelet implements PodRunner.Launcher {
         this.directory = directory;
         this.network = network;
         this.addressOf = addressOf;
-        this.configMaps.putAll(release.configMaps());
     }
 
     @Override
@@ -98,24 +95,6 @@ final class LocalKubelet implements PodRunner.Launcher {
         }
     }
 
-    /** Changes entries of the ConfigMaps and Secrets that have them; mounted files change immediately. */
-    void change(Map<String, String> texts) throws IOException {
-        configMaps.replaceAll((name, entries) -> {
-            Map<String, String> changed = new LinkedHashMap<>(entries);
-            texts.forEach((entry, text) -> changed.computeIfPresent(entry, (key, before) -> text));
-            return changed;
-        });
-        for (String pod : release.pods()) {
-            for (Map.Entry<String, VolumeSource> volume :
-                    release.template(pod).volumes().entrySet()) {
-                Path where = directory.podVolume(pod, volume.getKey());
-                if (volume.getValue() instanceof VolumeSource.ConfigMapFiles files && Files.isDirectory(where)) {
-                    prepare(pod, volume.getKey(), files, false);
-                }
-            }
-        }
-    }
-
     private Path prepare(String pod, String volume, VolumeSource source, boolean newPod) throws IOException {
         if (source instanceof VolumeSource.OwnClaim(String claim)) {
             return existing(directory.claim(claim, pod));
@@ -126,7 +105,7 @@ final class LocalKubelet implements PodRunner.Launcher {
         }
         Files.createDirectories(where);
         if (source instanceof VolumeSource.ConfigMapFiles(String configMap)) {
-            new ConfigVolume(where).write(configMaps.getOrDefault(configMap, Map.of()));
+            new ConfigVolume(where).write(release.configMaps().getOrDefault(configMap, Map.of()));
         }
         return where;
     }

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.local;
 
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.report.MembershipView;
 import java.util.Optional;
 
 /**

@@ -6,14 +6,11 @@ import java.util.List;
 /** The addresses of the pods of an ensemble, and how to start a process that can use its address. */
 public interface PodNetwork {
 
-    /** The first address of a pod. */
+    /** The address of a pod. */
     String address(MemberId id);
 
     /**
      * The start of a pod's command line that runs the process in the network of its address; empty if none is needed.
      */
     List<String> enter(MemberId id);
-
-    /** Called before a pod without a process gets another address. */
-    void move(MemberId id, String address);
 }

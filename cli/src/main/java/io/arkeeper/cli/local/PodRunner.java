@@ -91,16 +91,8 @@ final class PodRunner {
         return request(() -> perform(life.stop(ticker.nanos())));
     }
 
-    CompletableFuture<?> delete() {
-        return request(() -> perform(life.delete(ticker.nanos())));
-    }
-
-    CompletableFuture<?> kill() {
-        return request(() -> perform(life.kill()));
-    }
-
-    CompletableFuture<?> automaticRestarts(boolean on) {
-        return request(() -> life.automaticRestarts(on));
+    CompletableFuture<?> publishStatus() {
+        return request(() -> {});
     }
 
     /** Completes after the request was handled and the new status was published. */

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.local;
 
 import io.arkeeper.cli.local.pod.PodState;
+import io.arkeeper.core.MemberExit;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -33,6 +34,6 @@ public record PodStatus(
 
     /** The last exit, if it was a failure that a restart will not fix. */
     public Optional<MemberExit> permanentFailure() {
-        return lastExit.isPresent() ? MemberExit.ofCode(lastExit.getAsInt()) : Optional.empty();
+        return lastExit.isPresent() ? MemberExit.permanentFailure(lastExit.getAsInt()) : Optional.empty();
     }
 }

@@ -26,9 +26,6 @@ public record Subnet(int x) implements PodNetwork {
         return List.of();
     }
 
-    @Override
-    public void move(MemberId id, String address) {} // every process has all loopback addresses
-
     /**
      * A subnet for a new ensemble. The same name gets the same one if it is free, so that addresses stay the
      * same.

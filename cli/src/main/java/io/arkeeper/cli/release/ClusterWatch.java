@@ -12,11 +12,11 @@ import io.arkeeper.cli.kube.PodCondition.Crashing;
 import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.PodView;
 import io.arkeeper.cli.kube.WriteCheck;
-import io.arkeeper.cli.local.MemberExit;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.local.Plural;
 import io.arkeeper.cli.terminal.LiveLines;
 import io.arkeeper.cli.terminal.Stopwatch;
+import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.report.MemberReport;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,7 +125,7 @@ final class ClusterWatch {
      */
     private record Written(String through, boolean acknowledged, String at) {}
 
-    private Written write(MemberView leader) {
+    private Written write(MemberReport leader) {
         String pod = leader.name();
         String node = TEST_NODE_PREFIX + Long.toHexString(System.nanoTime());
         boolean acknowledged = new WriteCheck(connection.cluster(), connection.namespace())
@@ -157,7 +157,8 @@ final class ClusterWatch {
         List<String> old = now.updating().orElse(List.of()); // Kubernetes replaces these
         for (PodCondition condition : conditions) {
             if (condition instanceof Crashing crashing && !old.contains(crashing.pod())) {
-                Optional<MemberExit> exit = MemberExit.ofCode(crashing.last().exitCode());
+                Optional<MemberExit> exit =
+                        MemberExit.permanentFailure(crashing.last().exitCode());
                 if (exit.isPresent()) {
                     throw new CommandFailure(
                             ExitCode.MEMBER_FAILED,

@@ -4,10 +4,9 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.cli.local.release.UnusableContent;
-import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.MemberId;
@@ -16,6 +15,8 @@ import io.arkeeper.core.recovery.DiskReport.Empty;
 import io.arkeeper.core.recovery.DiskReport.Holds;
 import io.arkeeper.core.recovery.DiskReport.Silent;
 import io.arkeeper.core.recovery.DiskSummary;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.UnreadableReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,17 +41,9 @@ final class MemberDisks {
     }
 
     /** The member's report about itself; empty if the pod does not answer, or another program answers. */
-    Optional<MemberView> self(String pod) {
-        HttpGet.Answer answer = client.ask(pod, "/api/v1/member", MemberClient.SHORT);
-        return answer.isSuccess() ? MemberView.read(answer.body()) : Optional.empty();
-    }
-
-    private static Optional<EnsembleConfig> config(Tree member) {
-        if (!member.has("config")) {
-            return Optional.empty();
-        }
-        long version = Long.decode(member.text("configVersion").orElse("0x0"));
-        return Optional.of(EnsembleConfig.parse(version, String.join("\n", member.texts("config"))));
+    Optional<MemberReport> self(String pod) {
+        HttpGet.Answer answer = client.ask(pod, MemberReport.PATH, MemberClient.SHORT);
+        return MemberReports.read(answer);
     }
 
     /** Asks all pods at the same time. */
@@ -63,22 +56,22 @@ final class MemberDisks {
     }
 
     private DiskReport report(String pod) {
-        HttpGet.Answer answer = client.ask(pod, "/api/v1/member", MemberClient.SHORT);
-        Optional<MemberView> self = answer.isSuccess() ? MemberView.read(answer.body()) : Optional.empty();
+        HttpGet.Answer answer = client.ask(pod, MemberReport.PATH, MemberClient.SHORT);
+        Optional<MemberReport> self = MemberReports.read(answer);
         if (self.isEmpty()) {
             return new Silent(answer.isSuccess() ? "another program answers there" : answer.body());
         }
         if (self.get().ready()) {
             return new Holds(serving(pod, self.get()), true);
         }
-        if (self.get().content().isEmpty()) {
+        if (self.get().disk().content().isEmpty()) {
             return new Silent("it has not read its disk yet");
         }
-        return self.get().holdsData() ? disk(pod, self.get()) : new Empty();
+        return self.get().disk().holdsData() ? disk(pod, self.get()) : new Empty();
     }
 
     /** No more is needed of a member that serves: it rules out any recovery. */
-    private static DiskSummary serving(String pod, MemberView self) {
+    private static DiskSummary serving(String pod, MemberReport self) {
         return new DiskSummary(
                 new MemberId(self.id()),
                 pod,
@@ -93,7 +86,7 @@ final class MemberDisks {
                 self.ensemble().map(EnsembleId::new));
     }
 
-    private DiskReport disk(String pod, MemberView self) {
+    private DiskReport disk(String pod, MemberReport self) {
         HttpGet.Answer answer =
                 client.askControlPort(pod, self.controlPort().orElse(CONTROL_PORT), "/disk", TO_READ_A_DISK);
         if (!answer.isSuccess()) {
@@ -111,11 +104,11 @@ final class MemberDisks {
                             zxid(disk, "restorable"),
                             zxid(disk, "seen"),
                             disk.text("lastAt").map(Instant::parse),
-                            config(disk),
+                            MemberReport.config(disk.asMap()),
                             damage(disk),
                             self.ensemble().map(EnsembleId::new)),
                     false);
-        } catch (IOException | UnusableContent | InvalidSetting e) {
+        } catch (IOException | UnusableContent | UnreadableReport | InvalidSetting e) {
             return new Silent("its report about its disk cannot be read: " + e.getMessage());
         }
     }

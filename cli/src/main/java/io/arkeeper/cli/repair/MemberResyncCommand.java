@@ -9,8 +9,8 @@ import io.arkeeper.cli.command.ReleaseCommand;
 import io.arkeeper.cli.command.TargetKind;
 import io.arkeeper.cli.command.TargetOptions;
 import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.terminal.Stopwatch;
+import io.arkeeper.core.report.MemberReport;
 import java.io.PrintWriter;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -77,7 +77,7 @@ final class MemberResyncCommand extends ReleaseCommand {
                         ExitCode.BAD_INPUT,
                         "no member is called %s, there are %s".formatted(pod, String.join(", ", client.pods()))));
         MemberDisks disks = new MemberDisks(client);
-        MemberView before = disks.self(named)
+        MemberReport before = disks.self(named)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.NOT_RUNNING,
                         "%s does not answer; its process must be running for this command".formatted(named)));
@@ -94,9 +94,9 @@ final class MemberResyncCommand extends ReleaseCommand {
         return ExitCode.OK;
     }
 
-    private void awaitService(MemberDisks disks, String named, MemberView before) throws InterruptedException {
+    private void awaitService(MemberDisks disks, String named, MemberReport before) throws InterruptedException {
         Stopwatch waiting = Stopwatch.sinceNow();
-        Optional<MemberView> now = disks.self(named);
+        Optional<MemberReport> now = disks.self(named);
         while (now.filter(self -> self.ready() && !self.startedAt().equals(before.startedAt()))
                 .isEmpty()) {
             if (waiting.elapsed().toSeconds() > timeoutSeconds) {
@@ -106,7 +106,7 @@ final class MemberResyncCommand extends ReleaseCommand {
                                 .formatted(
                                         named,
                                         timeoutSeconds,
-                                        now.map(MemberView::reason).orElse("it does not answer")));
+                                        now.map(MemberReport::reason).orElse("it does not answer")));
             }
             Thread.sleep(POLL_INTERVAL_MILLIS);
             now = disks.self(named);

@@ -5,12 +5,12 @@ import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.terminal.Stopwatch;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.recovery.DiskSummary;
 import io.arkeeper.core.recovery.RecoveryPlan.Reform;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -50,13 +50,14 @@ final class Recovery {
         for (DiskSummary other : reform.setAside()) {
             request(other.pod(), "/resync", chosen);
             await(other.pod(), "move its data aside", () -> disks.self(other.pod())
-                    .filter(self -> self.content().isPresent() && !self.holdsData())
+                    .filter(self ->
+                            self.disk().content().isPresent() && !self.disk().holdsData())
                     .isPresent());
             say.accept("%s moved its data aside".formatted(other.pod()));
         }
         request(chosen, "/recover", body(reform));
         await(chosen, "serve", () -> disks.self(chosen)
-                .filter(MemberView::ready)
+                .filter(MemberReport::ready)
                 .isPresent());
         say.accept("%s serves again with its data up to %s"
                 .formatted(chosen, Zxid.text(reform.from().restorable())));
@@ -90,10 +91,10 @@ final class Recovery {
     }
 
     private boolean allServe() {
-        List<Optional<MemberView>> members =
+        List<Optional<MemberReport>> members =
                 client.pods().stream().map(disks::self).toList();
-        return members.stream().allMatch(self -> self.filter(MemberView::ready)
-                .flatMap(MemberView::config)
+        return members.stream().allMatch(self -> self.filter(MemberReport::ready)
+                .flatMap(MemberReport::config)
                 .map(EnsembleConfig::voters)
                 .filter(voters -> voters.size() == members.size())
                 .isPresent());
@@ -111,7 +112,7 @@ final class Recovery {
                                         pod,
                                         action,
                                         disks.self(pod)
-                                                .map(MemberView::reason)
+                                                .map(MemberReport::reason)
                                                 .orElse("nothing, because it does not answer")));
             }
             Thread.sleep(POLL_INTERVAL_MILLIS);

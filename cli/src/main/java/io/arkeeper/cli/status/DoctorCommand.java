@@ -60,7 +60,7 @@ public final class DoctorCommand extends ReleaseCommand {
         PrintWriter out = spec.commandLine().getOut();
         try (Connection connection = where.connect(cli)) {
             EnsembleSnapshot snapshot = connection.snapshots(name).read();
-            ClusterStatus status = new ClusterStatus(snapshot);
+            StatusReport status = new ClusterStatus(snapshot).report();
             List<Finding> findings = Doctor.examine(snapshot);
             switch (format) {
                 case json ->
@@ -78,7 +78,7 @@ public final class DoctorCommand extends ReleaseCommand {
         }
     }
 
-    private static Map<String, Object> map(ClusterStatus status, List<Finding> findings) {
+    private static Map<String, Object> map(StatusReport status, List<Finding> findings) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("sentence", status.sentence());
         map.put("exitCode", status.exitCode());

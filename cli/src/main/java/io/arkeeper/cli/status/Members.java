@@ -2,10 +2,11 @@ package io.arkeeper.cli.status;
 
 import io.arkeeper.cli.local.EnsembleHealth;
 import io.arkeeper.cli.local.Instance;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.local.MembershipChange;
-import io.arkeeper.cli.local.MembershipView;
 import io.arkeeper.cli.local.PodStatus;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.MembershipView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -21,31 +22,31 @@ public final class Members {
     private Members() {}
 
     /** The reports of the members that answered, by pod and in the order of the pods. */
-    public static Map<String, MemberView> ask(Instance instance) {
+    public static Map<String, MemberReport> ask(Instance instance) {
         int port = instance.port(Instance.HTTP);
-        Map<String, CompletableFuture<Optional<MemberView>>> asked = new LinkedHashMap<>();
+        Map<String, CompletableFuture<Optional<MemberReport>>> asked = new LinkedHashMap<>();
         for (PodStatus pod : instance.pods()) {
             asked.put(
                     pod.pod(),
                     CompletableFuture.supplyAsync(
-                            () -> MemberView.ask(pod.address(), port, TIMEOUT),
+                            () -> MemberReports.ask(pod.address(), port, TIMEOUT),
                             task -> Thread.ofVirtual().start(task)));
         }
-        Map<String, MemberView> answers = new LinkedHashMap<>();
+        Map<String, MemberReport> answers = new LinkedHashMap<>();
         asked.forEach((pod, answer) -> answer.join().ifPresent(view -> answers.put(pod, view)));
         return answers;
     }
 
     /** How the leader changes the membership, while that differs from what is wanted. */
-    static Optional<MembershipView> membership(Instance instance, Map<String, MemberView> answers) {
-        Collection<MemberView> views = answers.values();
+    static Optional<MembershipView> membership(Instance instance, Map<String, MemberReport> answers) {
+        Collection<MemberReport> views = answers.values();
         boolean isAsWanted = MembershipChange.of(instance.wanted(), EnsembleHealth.config(views), Optional.empty())
                 .isEmpty();
-        Optional<MemberView> leader =
+        Optional<MemberReport> leader =
                 EnsembleHealth.of(views, instance.servers()).leader().filter(known -> !isAsWanted);
         return leader.flatMap(known -> instance.pods().stream()
                 .filter(pod -> pod.pod().equals(known.name()))
                 .findFirst()
-                .flatMap(pod -> MembershipView.ask(pod.address(), instance.port(Instance.HTTP), TIMEOUT)));
+                .flatMap(pod -> MemberReports.askMembership(pod.address(), instance.port(Instance.HTTP), TIMEOUT)));
     }
 }

@@ -11,7 +11,7 @@ import io.arkeeper.cli.command.TargetOptions;
 import io.arkeeper.cli.kube.EnsembleSnapshotReader;
 import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.InstanceDirectory;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -67,9 +67,6 @@ public final class StatusCommand extends ReleaseCommand {
         super(cli);
     }
 
-    /** The state of the ensemble at one moment, in each output format. */
-    private record Output(String table, Map<String, Object> map, int exitCode) {}
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         return switch (where.of(name, cli)) {
@@ -77,61 +74,55 @@ public final class StatusCommand extends ReleaseCommand {
             case CLUSTER -> {
                 try (Connection connection = where.connect(cli)) {
                     EnsembleSnapshotReader reader = connection.snapshots(name);
-                    yield show(() -> cluster(reader));
+                    yield show(() -> new ClusterStatus(reader.read()).report());
                 }
             }
         };
     }
 
-    private int show(Supplier<Output> outputs) throws IOException, InterruptedException {
+    private int show(Supplier<StatusReport> reports) throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        Output output = outputs.get();
-        out.print(text(output));
+        StatusReport report = reports.get();
+        out.print(text(report));
         out.flush();
         while (watch) {
             Thread.sleep(POLL_INTERVAL);
-            Output next = outputs.get();
+            StatusReport next = reports.get();
             if (cli.isTerminal() && format == OutputFormat.table) {
                 out.print(CLEAR + text(next));
-            } else if (!next.map().equals(output.map())) {
+            } else if (!next.asMap().equals(report.asMap())) {
                 out.print(System.lineSeparator() + text(next));
             }
             out.flush();
-            output = next;
+            report = next;
         }
-        return output.exitCode();
+        return report.exitCode();
     }
 
-    private String text(Output output) throws IOException {
+    private String text(StatusReport report) throws IOException {
         return switch (format) {
             case json ->
-                JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(output.map()) + System.lineSeparator();
-            case table -> output.table();
+                JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(report.asMap()) + System.lineSeparator();
+            case table -> report.table(Instant.now());
         };
     }
 
-    private static Output cluster(EnsembleSnapshotReader reader) {
-        ClusterStatus status = new ClusterStatus(reader.read());
-        return new Output(status.table(), status.asMap(), status.exitCode());
-    }
-
-    private Output local() {
+    private StatusReport local() {
         Optional<Instance> instance = cli.state().instance(name.text());
-        StatusReport report = instance.filter(Instance::runs)
+        return instance.filter(Instance::runs)
                 .map(this::running)
-                .orElseGet(() -> StatusReport.notRunning(
+                .orElseGet(() -> LocalStatus.notRunning(
                         name.text(),
                         directory(),
                         instance.isPresent()
                                 ? "%s is not running; its data is in %s."
                                         .formatted(name, directory().root())
                                 : NoInstance.sentence(name, cli.state())));
-        return new Output(report.table(Instant.now()), report.asMap(), report.exitCode());
     }
 
     private StatusReport running(Instance instance) {
-        Map<String, MemberView> answers = Members.ask(instance);
-        return StatusReport.running(instance, directory(), answers, Members.membership(instance, answers));
+        Map<String, MemberReport> answers = Members.ask(instance);
+        return LocalStatus.running(instance, directory(), answers, Members.membership(instance, answers));
     }
 
     private InstanceDirectory directory() {

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.status;
 
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.TlsReport;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -15,11 +16,12 @@ final class TlsRemarks {
     private TlsRemarks() {}
 
     /** @param members by their names */
-    static List<String> of(Map<String, MemberView> members) {
+    static List<String> of(Map<String, MemberReport> members) {
         List<String> remarks = new ArrayList<>();
         List<String> plaintext = new ArrayList<>();
-        new TreeMap<>(members).forEach((name, member) -> member.authWarning()
-                .ifPresent(warning -> remarks.add("%s: %s.".formatted(name, warning))));
+        new TreeMap<>(members)
+                .forEach((name, member) ->
+                        member.auth().warning().ifPresent(warning -> remarks.add("%s: %s.".formatted(name, warning))));
         new TreeMap<>(members).forEach((name, member) -> member.tls().ifPresent(tls -> {
             tls.warning().ifPresent(warning -> remarks.add("%s: %s.".formatted(name, warning)));
             if (tls.wanted() && !tls.required()) {
@@ -28,7 +30,7 @@ final class TlsRemarks {
         }));
         members.values().stream()
                 .flatMap(member -> member.tls().stream())
-                .map(MemberView.Tls::notAfter)
+                .map(TlsReport::notAfter)
                 .min(Comparator.naturalOrder())
                 .ifPresent(first -> remarks.add(
                         "Certificates are valid until %s.".formatted(LocalDate.ofInstant(first, ZoneOffset.UTC))));

@@ -44,7 +44,7 @@ public final class Progress {
         return pod.permanentFailure().map(exit -> "%s ended, %s (exit code %d): %s"
                 .formatted(
                         pod.pod(),
-                        exit.meaning(),
+                        exit.summary(),
                         pod.lastExit().orElseThrow(),
                         pod.lastMessage().orElse("it logged nothing")));
     }

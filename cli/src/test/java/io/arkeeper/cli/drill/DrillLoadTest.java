@@ -8,7 +8,8 @@ import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.ClientProcess;
 import io.arkeeper.cli.local.EnsembleHealth;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.cli.local.MemberReports;
+import io.arkeeper.core.report.MemberReport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
@@ -131,7 +132,7 @@ final class DrillLoadTest {
     }
 
     private static EnsembleHealth voters(int voters, int serving) {
-        MemberView leader = MemberView.read("""
+        MemberReport leader = MemberReports.read("""
                 {"name":"zk-0","id":1,"state":"RUNNING","ready":true,"reason":"it leads","role":"leader","epoch":1}""").orElseThrow();
         return new EnsembleHealth(Optional.of(leader), voters, serving, 0, 0);
     }

@@ -2,17 +2,16 @@ package io.arkeeper.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.testing.Views;
+import io.arkeeper.core.report.MemberReport;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class KubernetesDrillTargetTest {
 
-    private static MemberView leader(Optional<Integer> securePort) {
-        return Views.withTls(
-                Views.leads(3, 3), new MemberView.Tls(true, true, Instant.EPOCH, securePort, Optional.empty()));
+    private static MemberReport leader(Optional<Integer> securePort) {
+        return Views.withTls(Views.leads(3, 3), Views.tls(true, true, Instant.EPOCH, securePort, Optional.empty()));
     }
 
     @Test

@@ -5,10 +5,11 @@ import static io.arkeeper.cli.testing.Snapshots.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.kube.Doctor.Finding;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.TlsReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +103,7 @@ final class DoctorTest {
 
     @Test
     void aDiskThatIsAlmostFull() {
-        MemberView full = Views.withRoom(Views.follows(1, 3), 5, 100);
+        MemberReport full = Views.withRoom(Views.follows(1, 3), 5, 100);
 
         assertThat(examine(Snapshots.of(3).member(0, full)))
                 .extracting(Finding::sentence)
@@ -111,7 +112,7 @@ final class DoctorTest {
 
     @Test
     void aCertificateThatEndsSoon() {
-        MemberView.Tls tls = new MemberView.Tls(
+        TlsReport tls = Views.tls(
                 true,
                 true,
                 Instant.EPOCH,
@@ -126,7 +127,7 @@ final class DoctorTest {
 
     @Test
     void clocksThatAreApart() {
-        MemberView behind = Views.at(Views.follows(1, 3), Snapshots.NOW.minusSeconds(6));
+        MemberReport behind = Views.at(Views.follows(1, 3), Snapshots.NOW.minusSeconds(6));
 
         assertThat(examine(Snapshots.of(3).member(0, behind)))
                 .containsExactly(new Finding(

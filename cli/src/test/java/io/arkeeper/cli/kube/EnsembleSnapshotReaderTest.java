@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.cli.kube.ClusterFailure.Kind;
 import io.arkeeper.cli.kube.EnsembleSnapshot.Budget;
 import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.cli.local.MembershipView;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.cli.testing.HelmSecret;
+import io.arkeeper.core.report.EnsembleReport;
+import io.arkeeper.core.report.MembershipView;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -57,9 +58,9 @@ class EnsembleSnapshotReaderTest {
         HttpGet.Answer answer = new HttpGet.Answer(
                 200,
                 "{\"target\":\"the StatefulSet wants 5\",\"step\":{\"kind\":\"wait\",\"reason\":\"waiting for a\"}}");
-        FakeCluster asItShouldBe = FakeCluster.withEnsemble().saying("myzk-zookeeper-2", MembershipView.PATH, answer);
+        FakeCluster asItShouldBe = FakeCluster.withEnsemble().saying("myzk-zookeeper-2", EnsembleReport.PATH, answer);
         FakeCluster growing = FakeCluster.withEnsemble()
-                .saying("myzk-zookeeper-2", MembershipView.PATH, answer)
+                .saying("myzk-zookeeper-2", EnsembleReport.PATH, answer)
                 .scaledTo(5);
 
         assertThat(reader(asItShouldBe).read().membership()).isEmpty();

@@ -3,7 +3,7 @@ package io.arkeeper.cli.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.kube.Doctor.Finding;
-import io.arkeeper.cli.local.MemberView;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.Cause;
@@ -16,6 +16,7 @@ import io.arkeeper.core.forming.ElectionOutlook;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.core.forming.PeerStatement.Silent;
+import io.arkeeper.core.report.MemberReport;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,14 +31,14 @@ final class PodAdviceTest {
     private static final Topology THREE =
             new Topology("default", "myzk-zookeeper", "myzk-zookeeper-headless", "cluster.local", Ports.DEFAULT, 3);
 
-    private static String advice(MemberView member) {
+    private static String advice(MemberReport member) {
         EnsembleSnapshot snapshot = Snapshots.of(3).member(0, member).take();
         return new PodAdvice(snapshot)
                 .about(PodCondition.of("myzk-zookeeper-0", snapshot))
                 .orElseThrow();
     }
 
-    private static MemberView says(Obstacle obstacle) {
+    private static MemberReport says(Obstacle obstacle) {
         return Views.says(1, 3, obstacle.cause(), obstacle.sentence());
     }
 
@@ -88,15 +89,16 @@ final class PodAdviceTest {
             ASKING_PEERS      | do what its message says, and fix the members that do not answer; `arkeeper recover myzk` shows what each volume holds, and asks before it changes anything
             """)
     void theCauseOfAMemberThatReportsNoneFollowsFromItsState(String state, String advice) {
-        assertThat(advice(MemberView.read("""
+        assertThat(advice(MemberReports.read("""
                         {"name":"myzk-zookeeper-0","id":1,"state":"%s","ready":false,"role":"looking",
                          "reason":"empty volumes, which have no vote: myzk-zookeeper-1"}
-                        """.formatted(state)).orElseThrow())).isEqualTo(advice);
+                        """.formatted(state)).orElseThrow()))
+                .isEqualTo(advice);
     }
 
     @Test
     void theCauseOfANewerVersionIsNotGuessedFromTheState() {
-        assertThat(advice(MemberView.read("""
+        assertThat(advice(MemberReports.read("""
                         {"name":"myzk-zookeeper-0","id":1,"state":"BROKEN","ready":false,"cause":"later","reason":"?"}
                         """).orElseThrow())).startsWith("do what its message says");
     }

@@ -7,9 +7,9 @@ import io.arkeeper.cli.kube.RollPlan.Done;
 import io.arkeeper.cli.kube.RollPlan.Restart;
 import io.arkeeper.cli.kube.RollPlan.Step;
 import io.arkeeper.cli.kube.RollPlan.Wait;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
+import io.arkeeper.core.report.MemberReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -103,7 +103,7 @@ final class RollPlanTest {
 
     @Test
     void aLeaderThatDoesNotAnswerStopsTheRoll() {
-        MemberView looking = Views.looks(3, 3);
+        MemberReport looking = Views.looks(3, 3);
 
         assertThat(RollPlan.next(Snapshots.of(3).member(2, looking).take(), ALL))
                 .isInstanceOf(Wait.class);

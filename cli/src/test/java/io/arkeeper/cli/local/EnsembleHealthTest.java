@@ -3,12 +3,13 @@ package io.arkeeper.cli.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.testing.Views;
+import io.arkeeper.core.report.MemberReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class EnsembleHealthTest {
 
-    private static String sentence(int expected, MemberView... members) {
+    private static String sentence(int expected, MemberReport... members) {
         return EnsembleHealth.of(List.of(members), expected).sentence();
     }
 

@@ -9,6 +9,7 @@ import io.arkeeper.cli.local.release.ChartValues;
 import io.arkeeper.cli.local.release.ReleaseReader;
 import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.cli.testing.FakeInstallation;
+import io.arkeeper.core.MemberExit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes with fake members: deleted, killed, paused, moved and cut off from DNS. */
+/** Real processes with fake members: deleted, killed, paused and cut off from DNS. */
 final class LocalEnsembleIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -58,6 +59,13 @@ final class LocalEnsembleIT {
         return ensemble.status(pod).process().orElseThrow().pid();
     }
 
+    private void signal(String pod, String signal) throws Exception {
+        assertThat(new ProcessBuilder("kill", signal, Long.toString(pid(pod)))
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
     @AfterEach
     void stop() {
         if (ensemble != null) {
@@ -86,7 +94,8 @@ final class LocalEnsembleIT {
         Files.createFile(leftover);
         long before = pid(FIRST);
 
-        ensemble.delete(FIRST);
+        ensemble.stop(FIRST);
+        ensemble.start(FIRST);
         ensemble.awaitReady(PATIENCE);
 
         assertThat(pid(FIRST)).isNotEqualTo(before);
@@ -112,7 +121,8 @@ final class LocalEnsembleIT {
         Path leftover = ensemble.directory().podVolume(FIRST, "tmp").resolve("leftover");
         Files.createFile(leftover);
 
-        ensemble.kill(FIRST);
+        ensemble.status(FIRST).process().orElseThrow().kill();
+        await("restarted", FIRST, pod -> pod.restarts() > 0);
         ensemble.awaitReady(PATIENCE);
 
         assertThat(ensemble.status(FIRST).restarts()).isEqualTo(1);
@@ -121,25 +131,12 @@ final class LocalEnsembleIT {
     }
 
     @Test
-    void withoutAutomaticRestartsAnExitedPodWaitsForItsStart() throws IOException {
-        startAndAwait();
-        ensemble.automaticRestarts(false);
-
-        ensemble.kill(LAST);
-        await("dead", LAST, pod -> pod.state() == PodState.STOPPED);
-        await("the next one leads", "myzk-zookeeper-1", pod -> pod.reason().equals("leader of 3"));
-
-        ensemble.start(LAST);
-        ensemble.awaitReady(PATIENCE);
-    }
-
-    @Test
-    void aPausedPodIsNotReadyAndComesBack() throws IOException {
+    void aPausedPodIsNotReadyAndComesBack() throws Exception {
         startAndAwait();
 
-        ensemble.pause(FIRST);
+        signal(FIRST, "-STOP");
         await("not ready", FIRST, pod -> !pod.isReady());
-        ensemble.resume(FIRST);
+        signal(FIRST, "-CONT");
         ensemble.awaitReady(PATIENCE);
     }
 
@@ -157,7 +154,8 @@ final class LocalEnsembleIT {
     void aStubbornPodIsKilledWhenItsGracePeriodIsOver() throws IOException {
         startAndAwait("behaviour=stubborn", "servers=1");
 
-        ensemble.delete(FIRST);
+        ensemble.stop(FIRST);
+        ensemble.start(FIRST);
         await("killed", FIRST, pod -> pod.lastExit().equals(OptionalInt.of(137)));
         ensemble.awaitReady(PATIENCE);
 
@@ -179,23 +177,12 @@ final class LocalEnsembleIT {
     void withoutNamesNoMemberIsFound() throws IOException {
         startAndAwait();
 
-        ensemble.loseNames();
-        ensemble.await("nobody is ready", PATIENCE, all -> all.stream().noneMatch(PodStatus::isReady));
-        ensemble.restoreNames();
+        Path hosts = ensemble.directory().hosts();
+        String names = Files.readString(hosts);
+        AtomicFile.write(hosts, "");
+        ensemble.await("no pod is ready", PATIENCE, all -> all.stream().noneMatch(PodStatus::isReady));
+        AtomicFile.write(hosts, names);
         ensemble.awaitReady(PATIENCE);
-    }
-
-    @Test
-    void aPodCanMoveToAnotherAddress() throws IOException {
-        startAndAwait();
-        String elsewhere = ensemble.address(LAST).replaceFirst("\\.3$", ".33");
-
-        ensemble.move(FIRST, elsewhere);
-        ensemble.delete(FIRST);
-        ensemble.awaitReady(PATIENCE);
-
-        assertThat(ensemble.status(FIRST).address()).isEqualTo(elsewhere);
-        assertThat(MemberView.ask(elsewhere, ensemble.port("http"), PATIENCE)).isPresent();
     }
 
     @Test
@@ -205,7 +192,7 @@ final class LocalEnsembleIT {
         assertThatThrownBy(() -> ensemble.await("a miracle", Duration.ofMillis(10), all -> false))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageStartingWith("not within 0 s: a miracle; the pods are:\n  " + FIRST + " ");
-        assertThatThrownBy(() -> ensemble.delete("nobody"))
-                .hasMessage("no pod is called nobody, there are [" + FIRST + "]");
+        assertThatThrownBy(() -> ensemble.stop("other"))
+                .hasMessage("no pod is called other, there are [" + FIRST + "]");
     }
 }

@@ -66,7 +66,7 @@ final class RecoveryTest {
                 return new HttpGet.Answer(0, "does not answer yet");
             }
             return new HttpGet.Answer(200, """
-                    {"name":"%s","id":%d,"ready":%s,"reason":"?","role":"?","startedAt":"now","controlPort":8081,
+                    {"name":"%s","id":%d,"ready":%s,"reason":"?","role":"?","startedAt":"2026-11-23T08:00:00Z","controlPort":8081,
                      "disk":{"content":"%s"},"configVersion":"0x0","config":[%s]}
                     """.formatted(
                     pod, Integer.parseInt(pod.substring(3)) + 1, !leader.isEmpty(), contents.get(pod), config(5)));

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.kube.MissingRight;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +16,16 @@ import org.junit.jupiter.api.Test;
 
 final class ClusterStatusTest {
 
-    private static ClusterStatus status(Snapshots snapshots) {
-        return new ClusterStatus(snapshots.take());
+    private static StatusReport status(Snapshots snapshots) {
+        return new ClusterStatus(snapshots.take()).report();
     }
 
     @Test
     void aHealthyEnsemble() {
-        ClusterStatus status = status(Snapshots.of(3));
+        StatusReport status = status(Snapshots.of(3));
 
         assertThat(status.exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(status.table()).isEqualTo("""
+        assertThat(status.table(Snapshots.NOW)).isEqualTo("""
                         NAME              NODE   READY  ROLE      EPOCH  ZXID         LAG  CONFIG       CLIENTS  DISK  RESTARTS  SINCE  REASON
                         myzk-zookeeper-0  node1  yes    follower  1      0x100000003  0    0x100000000  2        13%   0         2m0s   follows myzk-zookeeper-2 as voter in epoch 1
                         myzk-zookeeper-1  node2  yes    follower  1      0x100000003  0    0x100000000  2        13%   0         2m0s   follows myzk-zookeeper-2 as voter in epoch 1
@@ -37,7 +37,7 @@ final class ClusterStatusTest {
 
     @Test
     void withoutTheRightToAskMembersNoQuorumIsClaimedOrDenied() {
-        ClusterStatus status = status(
+        StatusReport status = status(
                 Snapshots.of(3).withoutRight(new MissingRight("jane", "get pods/portforward", "in namespace prod")));
 
         assertThat(status.exitCode()).isEqualTo(ExitCode.CLUSTER_DENIED);
@@ -61,10 +61,10 @@ final class ClusterStatusTest {
 
     @Test
     void observersAreShownAndCountedApart() throws IOException {
-        ClusterStatus status = status(Snapshots.of(3).observed(2));
+        StatusReport status = status(Snapshots.of(3).observed(2));
 
         assertThat(status.exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(status.table())
+        assertThat(status.table(Snapshots.NOW))
                 .contains("myzk-zookeeper-observer-1  node1  yes    observer")
                 .endsWith("3 of 3 voters serve, so the ensemble can lose one. 2 of 2 observers serve.\n");
         assertThat(status.asMap()).containsEntry("voters", 3).containsEntry("observers", 2);
@@ -72,7 +72,7 @@ final class ClusterStatusTest {
 
     @Test
     void membersThatAreStillToJoin() {
-        ClusterStatus status = status(Snapshots.of(3)
+        StatusReport status = status(Snapshots.of(3)
                 .votersAsked(5)
                 .leaderSays(
                         "wait",
@@ -80,7 +80,7 @@ final class ClusterStatusTest {
                                 + " only once it is in sync",
                         "the StatefulSet wants 5"));
 
-        assertThat(status.table()).endsWith("""
+        assertThat(status.table(Snapshots.NOW)).endsWith("""
                 myzk-zookeeper-4  -      no     -         -      -            -    -            -        -     -         -      no pod yet
 
                 myzk-zookeeper-2 leads in epoch 1; 3 of 3 voters serve, so the ensemble can lose one.
@@ -105,7 +105,7 @@ final class ClusterStatusTest {
 
     @Test
     void membersThatLeaveAreMarked() {
-        ClusterStatus status = status(Snapshots.of(3)
+        StatusReport status = status(Snapshots.of(3)
                 .votersAsked(1)
                 .pod(2, Snapshots::deleting)
                 .leaderSays(
@@ -113,15 +113,15 @@ final class ClusterStatusTest {
                         "removing voter myzk-zookeeper-1 (id 2): it is no longer wanted; voters shrink from 3 to 2",
                         "the StatefulSet wants 1"));
 
-        assertThat(status.table().lines().toList())
+        assertThat(status.table(Snapshots.NOW).lines().toList())
                 .element(2)
                 .asString()
                 .endsWith("being removed: follows myzk-zookeeper-2" + " as voter in epoch 1");
-        assertThat(status.table().lines().toList())
+        assertThat(status.table(Snapshots.NOW).lines().toList())
                 .element(3)
                 .asString()
                 .endsWith("being removed: leads 3 voters in epoch 1");
-        assertThat(status.table())
+        assertThat(status.table(Snapshots.NOW))
                 .endsWith(
                         "1 voter is wanted, 3 vote.\nmembership: removing voter myzk-zookeeper-1 (id 2): it is no longer"
                                 + " wanted; voters shrink from 3 to 2.\n");
@@ -157,12 +157,12 @@ final class ClusterStatusTest {
 
     @Test
     void aMemberThatIsDown() {
-        ClusterStatus status = status(Snapshots.of(3)
+        StatusReport status = status(Snapshots.of(3)
                 .silent(0)
                 .pod(0, pod -> Snapshots.waiting(Snapshots.ended(pod, 4, "Error", 2), "CrashLoopBackOff", "back-off")));
 
         assertThat(status.exitCode()).isEqualTo(ExitCode.NO_SPARE);
-        assertThat(status.table().lines().toList().get(1))
+        assertThat(status.table(Snapshots.NOW).lines().toList().get(1))
                 .isEqualTo("myzk-zookeeper-0  node1  no     -         -      -            -    -            -        -"
                         + "     2         2m0s   ended 3 times, last with exit code 4 (disk full)");
     }
@@ -170,7 +170,7 @@ final class ClusterStatusTest {
     @Test
     void theLastRestartIsExplained() {
         assertThat(status(Snapshots.of(3).pod(1, pod -> Snapshots.ended(pod, 137, "OOMKilled", 1)))
-                        .table())
+                        .table(Snapshots.NOW))
                 .contains(
                         "follows myzk-zookeeper-2 as voter in epoch 1; restarted 2m0s ago after exit code 137 (killed,"
                                 + " out of memory)");
@@ -178,8 +178,7 @@ final class ClusterStatusTest {
 
     @Test
     void noQuorum() {
-        ClusterStatus status =
-                status(Snapshots.of(3).withoutPod(0).withoutPod(1).member(2, Views.looks(3, 3)));
+        StatusReport status = status(Snapshots.of(3).withoutPod(0).withoutPod(1).member(2, Views.looks(3, 3)));
 
         assertThat(status.exitCode()).isEqualTo(ExitCode.NO_QUORUM);
         assertThat(status.sentence()).isEqualTo("No quorum: 0 of 3 voters serving, 2 needed.");
@@ -187,7 +186,7 @@ final class ClusterStatusTest {
 
     @Test
     void membersThatDoNotAnswerInTimeThoughTheirPodsAreReadyAreNoLostQuorum() {
-        ClusterStatus status = status(Snapshots.of(3).silent(1).silent(2));
+        StatusReport status = status(Snapshots.of(3).silent(1).silent(2));
 
         assertThat(status.exitCode()).isEqualTo(ExitCode.TOO_LATE);
         assertThat(status.sentence())
@@ -201,7 +200,7 @@ final class ClusterStatusTest {
 
     @Test
     void theLeadersAnswerMayBeTheOneThatIsMissing() {
-        ClusterStatus status = status(Snapshots.of(3).silent(2));
+        StatusReport status = status(Snapshots.of(3).silent(2));
 
         assertThat(status.exitCode()).isEqualTo(ExitCode.TOO_LATE);
         assertThat(status.sentence())
@@ -227,19 +226,19 @@ final class ClusterStatusTest {
 
     @Test
     void notInstalled() {
-        ClusterStatus kept = status(Snapshots.of(3).uninstalled());
+        StatusReport kept = status(Snapshots.of(3).uninstalled());
 
         assertThat(kept.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
-        assertThat(kept.table())
+        assertThat(kept.table(Snapshots.NOW))
                 .isEqualTo("There is no myzk in namespace prod of context admin. Volume claims of an earlier release"
                         + " exist: `install` uses its data again.\n");
-        assertThat(status(Snapshots.of(3).uninstalled().withoutClaims()).table())
+        assertThat(status(Snapshots.of(3).uninstalled().withoutClaims()).table(Snapshots.NOW))
                 .isEqualTo("There is no myzk in namespace prod of context admin.\n");
     }
 
     @Test
     void aMemberWithoutDataHasNoLag() {
-        MemberView joining = Views.withZxid(Views.follows(1, 3), "0xffffffffffffffff"); // ZooKeeper's -1
+        MemberReport joining = Views.withZxid(Views.follows(1, 3), "0xffffffffffffffff"); // ZooKeeper's -1
 
         Map<String, Object> map = status(Snapshots.of(3).member(0, joining)).asMap();
 
@@ -268,7 +267,7 @@ final class ClusterStatusTest {
 
     @Test
     void objectsThatWereEditedByHandAreNamed() {
-        ClusterStatus status = status(Snapshots.of(3)
+        StatusReport status = status(Snapshots.of(3)
                 .edit("Service/myzk-zookeeper", "spec.type", "ClusterIP", "NodePort")
                 .edit("Service/myzk-zookeeper", "spec.selector.app", "zookeeper", "other")
                 .withoutObject("ConfigMap/myzk-zookeeper"));
@@ -320,8 +319,8 @@ final class ClusterStatusTest {
                 .extracting(Object::toString)
                 .asString()
                 .isEqualTo(
-                        "{name=myzk-zookeeper-0, id=1, role=follower, epoch=1, zxid=0x100000003, lag=0,"
-                                + " configVersion=0x100000000, ensemble=00000000000000f1, connections=2, diskUsedPercent=13, ready=true, reason=follows"
-                                + " myzk-zookeeper-2 as voter in epoch 1, leaving=false, node=node1, restarts=0, since=2026-11-23T11:58:00Z}");
+                        "{name=myzk-zookeeper-0, id=1, ready=true, role=follower, epoch=1, zxid=0x100000003,"
+                                + " configVersion=0x100000000, ensemble=00000000000000f1, connections=2, reason=follows"
+                                + " myzk-zookeeper-2 as voter in epoch 1, lag=0, diskUsedPercent=13, leaving=false, node=node1, restarts=0, since=2026-11-23T11:58:00Z}");
     }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.report.TlsReport;
 import io.arkeeper.testing.JsonFields;
 import io.arkeeper.testing.ManualPage;
 import java.io.IOException;
@@ -27,17 +27,18 @@ final class JsonOutputTest {
 
     @Test
     void status() {
-        MemberView.Tls tls = new MemberView.Tls(true, true, Instant.EPOCH, Optional.empty(), Optional.empty());
-        ClusterStatus inCluster = new ClusterStatus(Snapshots.of(5)
-                .votersAsked(7)
-                .leaderSays("wait", "waiting", "the StatefulSet wants 7")
-                .member(0, Views.withTls(Views.follows(1, 5), tls))
-                .member(1, Views.says(2, 5, Cause.ELECTING, "looking for a leader"))
-                .pod(2, pod -> Snapshots.ended(pod, 137, "OOMKilled", 1))
-                .silent(3)
-                .take());
+        TlsReport tls = Views.tls(true, true, Instant.EPOCH, Optional.empty(), Optional.empty());
+        StatusReport inCluster = new ClusterStatus(Snapshots.of(5)
+                        .votersAsked(7)
+                        .leaderSays("wait", "waiting", "the StatefulSet wants 7")
+                        .member(0, Views.withTls(Views.follows(1, 5), tls))
+                        .member(1, Views.says(2, 5, Cause.ELECTING, "looking for a leader"))
+                        .pod(2, pod -> Snapshots.ended(pod, 137, "OOMKilled", 1))
+                        .silent(3)
+                        .take())
+                .report();
         Set<String> printed = JsonFields.of(inCluster.asMap());
-        printed.addAll(JsonFields.of(StatusReportTest.troubled().asMap()));
+        printed.addAll(JsonFields.of(LocalStatusTest.troubled().asMap()));
 
         assertThat(printed)
                 .isEqualTo(ManualPage.of("commands.md")

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.arkeeper.cli.local.Instance;
-import io.arkeeper.cli.local.MemberView;
-import io.arkeeper.cli.local.MembershipView;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.Subnet;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.cli.testing.Views;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.MembershipView;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -58,7 +58,7 @@ final class MembersIT {
 
     @Test
     void theLeaderOfALocalEnsembleReportsItsNextChangeOfTheMembership() {
-        Map<String, MemberView> alone = Map.of("myzk-zookeeper-0", Views.leads(1, 1));
+        Map<String, MemberReport> alone = Map.of("myzk-zookeeper-0", Views.leads(1, 1));
 
         assertThat(Members.membership(instance(3), alone))
                 .contains(new MembershipView(

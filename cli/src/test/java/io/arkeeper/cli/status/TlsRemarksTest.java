@@ -2,8 +2,9 @@ package io.arkeeper.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.local.MemberView;
 import io.arkeeper.cli.testing.Views;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.TlsReport;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 final class TlsRemarksTest {
 
-    private static MemberView with(boolean wanted, boolean required, Optional<String> warning) {
+    private static MemberReport with(boolean wanted, boolean required, Optional<String> warning) {
         return Views.withTls(
-                Views.follows(1, 3), new MemberView.Tls(wanted, required, Instant.EPOCH, Optional.empty(), warning));
+                Views.follows(1, 3), Views.tls(wanted, required, Instant.EPOCH, Optional.empty(), warning));
     }
 
     @Test
@@ -27,10 +28,10 @@ final class TlsRemarksTest {
 
     @Test
     void theCertificateThatEndsFirstCounts() {
-        MemberView.Tls later = new MemberView.Tls(
-                true, true, Instant.parse("2027-03-02T23:59:59Z"), Optional.empty(), Optional.empty());
-        MemberView.Tls sooner = new MemberView.Tls(
-                true, true, Instant.parse("2027-03-01T00:00:00Z"), Optional.empty(), Optional.empty());
+        TlsReport later =
+                Views.tls(true, true, Instant.parse("2027-03-02T23:59:59Z"), Optional.empty(), Optional.empty());
+        TlsReport sooner =
+                Views.tls(true, true, Instant.parse("2027-03-01T00:00:00Z"), Optional.empty(), Optional.empty());
 
         assertThat(TlsRemarks.of(Map.of(
                         "zk-0", Views.withTls(Views.follows(1, 3), later),

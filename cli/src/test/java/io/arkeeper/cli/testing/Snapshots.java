@@ -11,8 +11,8 @@ import io.arkeeper.cli.kube.MissingRight;
 import io.arkeeper.cli.kube.PodView;
 import io.arkeeper.cli.kube.Quantity;
 import io.arkeeper.cli.kube.TreeDiff.Change;
-import io.arkeeper.cli.local.MemberView;
-import io.arkeeper.cli.local.MembershipView;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.MembershipView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +36,7 @@ public final class Snapshots {
     private boolean deletesItsClaims;
     private Set<String> rolling = new TreeSet<>();
     private final Map<String, PodView> pods = new LinkedHashMap<>();
-    private final Map<String, MemberView> members = new LinkedHashMap<>();
+    private final Map<String, MemberReport> members = new LinkedHashMap<>();
     private final Map<String, ClaimView> claims = new LinkedHashMap<>();
     private final List<EventView> events = new ArrayList<>();
     private final List<ManualEdit> edits = new ArrayList<>();
@@ -215,7 +215,7 @@ public final class Snapshots {
         return silent(ordinal);
     }
 
-    public Snapshots member(int ordinal, MemberView view) {
+    public Snapshots member(int ordinal, MemberReport view) {
         members.put(pod(ordinal), view);
         return this;
     }

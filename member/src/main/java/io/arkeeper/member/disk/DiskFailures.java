@@ -1,6 +1,6 @@
 package io.arkeeper.member.disk;
 
-import io.arkeeper.member.ExitCode;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -30,13 +30,13 @@ public final class DiskFailures {
         String text = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
         if (text.contains("no space left") || text.contains("quota exceeded")) {
             return new MemberFailure(
-                    ExitCode.DISK_FULL,
+                    MemberExit.DISK_FULL,
                     "no space left on the volume of %s; enlarge the volume claim or free space; nothing was deleted"
                             .formatted(path),
                     e);
         }
         return new MemberFailure(
-                ExitCode.DISK_NOT_WRITABLE,
+                MemberExit.DISK_NOT_WRITABLE,
                 "%s cannot be written (%s); make the volume writable for the member's user (in the chart: fsGroup 1000)"
                         .formatted(
                                 path,

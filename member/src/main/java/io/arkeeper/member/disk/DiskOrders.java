@@ -1,6 +1,6 @@
 package io.arkeeper.member.disk;
 
-import io.arkeeper.member.ExitCode;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public final class DiskOrders {
             return Optional.of(DiskOrder.parse(text.get()));
         } catch (IOException e) {
             throw new MemberFailure(
-                    ExitCode.DISK_NOT_WRITABLE,
+                    MemberExit.DISK_NOT_WRITABLE,
                     "%s cannot be read (%s), so the pending order is unknown; delete the file and run the command again"
                             .formatted(paths.order(), e.getMessage()),
                     e);

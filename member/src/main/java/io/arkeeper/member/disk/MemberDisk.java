@@ -1,6 +1,6 @@
 package io.arkeeper.member.disk;
 
-import io.arkeeper.member.ExitCode;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -53,7 +53,7 @@ public final class MemberDisk implements AutoCloseable {
             if (!lock(channel)) {
                 channel.close();
                 throw new MemberFailure(
-                        ExitCode.DISK_IN_USE,
+                        MemberExit.DISK_IN_USE,
                         "%s is locked by another process; stop the other member that uses this volume".formatted(root));
             }
             return new MemberDisk(paths, channel);

@@ -1,8 +1,8 @@
 package io.arkeeper.member.disk;
 
 import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
-import io.arkeeper.member.ExitCode;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class MemberNotes {
             return Optional.of(MemberNote.parse(text.get()));
         } catch (IOException e) {
             throw new MemberFailure(
-                    ExitCode.FOREIGN_DISK,
+                    MemberExit.FOREIGN_DISK,
                     "%s cannot be read (%s), so the owner of this volume is unknown; restore the file or empty the volume"
                             .formatted(file, e.getMessage()),
                     e);

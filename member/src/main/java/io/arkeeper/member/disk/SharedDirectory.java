@@ -1,6 +1,6 @@
 package io.arkeeper.member.disk;
 
-import io.arkeeper.member.ExitCode;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.MemberFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,14 +38,14 @@ public final class SharedDirectory {
         Path target = paths.logsBesideData();
         if (paths.txnLog().isPresent()) {
             throw new MemberFailure(
-                    ExitCode.FOREIGN_DISK,
+                    MemberExit.FOREIGN_DISK,
                     "%s holds transaction logs, but txnLog.storage gives them a volume of their own; move its log.* to version-2 on that volume"
                             .formatted(paths.snapshots()));
         }
         for (Path log : logs()) {
             if (Files.exists(target.resolve(log.getFileName()))) {
                 throw new MemberFailure(
-                        ExitCode.FOREIGN_DISK,
+                        MemberExit.FOREIGN_DISK,
                         "%s and %s both exist; delete the one that is not this server's. Nothing was changed"
                                 .formatted(log, target.resolve(log.getFileName())));
             }

@@ -2,7 +2,7 @@ package io.arkeeper.member.disk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.member.ExitCode;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +48,7 @@ final class VolumeFiles {
             return Optional.empty();
         } catch (IOException e) {
             throw new MemberFailure(
-                    ExitCode.DISK_NOT_WRITABLE,
+                    MemberExit.DISK_NOT_WRITABLE,
                     "%s cannot be read (%s); make the volume readable for the member's user".formatted(file, e),
                     e);
         }

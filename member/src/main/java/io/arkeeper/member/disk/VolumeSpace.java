@@ -2,6 +2,7 @@ package io.arkeeper.member.disk;
 
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.core.report.DiskUsage;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

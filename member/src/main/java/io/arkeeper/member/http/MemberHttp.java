@@ -3,6 +3,8 @@ package io.arkeeper.member.http;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.ControlPortHint;
 import io.arkeeper.core.Verdict;
+import io.arkeeper.core.report.EnsembleReport;
+import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.admission.BlockedAddresses;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.lifecycle.BindAddresses;
@@ -66,8 +68,8 @@ import java.util.stream.Stream;
  */
 public final class MemberHttp implements AutoCloseable {
 
-    private static final String MEMBER = "/api/v1/member";
-    private static final String ENSEMBLE = "/api/v1/ensemble";
+    private static final String MEMBER = MemberReport.PATH;
+    private static final String ENSEMBLE = EnsembleReport.PATH;
 
     private final Routes open;
     private final Optional<Routes> secure;
@@ -87,7 +89,7 @@ public final class MemberHttp implements AutoCloseable {
                 health::ready,
                 longest -> member.awaitStatus(
                         status -> !status.state().mayServe() || health.ready().yes(), longest));
-        MemberReport report = new MemberReport(member, health, startedAt, InstantSource.system());
+        MemberReporter report = new MemberReporter(member, health, startedAt, InstantSource.system());
         refused = metrics.counts("arkeeper_http_refused_total", "Requests that were refused", "port", "status");
         unread = metrics.counts("arkeeper_http_unread_total", "Connections without a readable request", "port");
         Counts barred = metrics.counts(
@@ -102,7 +104,7 @@ public final class MemberHttp implements AutoCloseable {
                 .onQuery("GET", "/readyz", (query, body) -> ready.to(query))
                 .on("GET", "/startupz", body -> HttpAnswer.of(health.started()))
                 .on("GET", "/metrics", body -> HttpAnswer.page(Metrics.CONTENT_TYPE, metrics.page()));
-        EnsembleReport ensemble = new EnsembleReport(member);
+        EnsembleReporter ensemble = new EnsembleReporter(member);
         Routes.Handler self = body -> HttpAnswer.json(report.json());
         Routes.Handler all = body -> HttpAnswer.json(ensemble.json());
         open.on("GET", MEMBER, inPlaintext(member, self)).on("GET", ENSEMBLE, inPlaintext(member, all));

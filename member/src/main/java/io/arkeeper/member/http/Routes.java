@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.arkeeper.member.ExitCode;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.BlockedAddresses;
 import io.arkeeper.member.tls.TlsProtocol;
@@ -102,7 +102,7 @@ final class Routes implements HttpHandler, AutoCloseable {
             server = bound();
         } catch (IOException e) {
             throw new MemberFailure(
-                    ExitCode.PORT_IN_USE,
+                    MemberExit.PORT_IN_USE,
                     "%s %d cannot be bound on %s (%s); stop the process that uses it or set %s"
                             .formatted(
                                     portName,

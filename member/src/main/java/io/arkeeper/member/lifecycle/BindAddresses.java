@@ -1,7 +1,7 @@
 package io.arkeeper.member.lifecycle;
 
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.Seat;
-import io.arkeeper.member.ExitCode;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.TlsSettings;
@@ -67,7 +67,7 @@ public final class BindAddresses {
             socket.bind(address);
         } catch (IOException e) {
             throw new MemberFailure(
-                    ExitCode.PORT_IN_USE,
+                    MemberExit.PORT_IN_USE,
                     "%s %d cannot be bound on %s (%s); stop the process that uses it or set %s"
                             .formatted(
                                     name,
@@ -84,7 +84,7 @@ public final class BindAddresses {
             return InetAddress.ofLiteral(address);
         } catch (IllegalArgumentException e) {
             throw new MemberFailure(
-                    ExitCode.BAD_CONFIGURATION,
+                    MemberExit.BAD_CONFIGURATION,
                     "ARKEEPER_BIND_ADDRESS is '%s', expected an IP address; unset it to listen on all addresses"
                             .formatted(address),
                     e);

@@ -1,11 +1,11 @@
 package io.arkeeper.member.lifecycle;
 
 import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.DiskFinding;
 import io.arkeeper.core.disk.Ownership;
-import io.arkeeper.member.ExitCode;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.DiskOrder;
@@ -95,7 +95,7 @@ final class DiskExamination {
 
     private static void require(Verdict ownership) {
         if (!ownership.yes()) {
-            throw new MemberFailure(ExitCode.FOREIGN_DISK, ownership.reason());
+            throw new MemberFailure(MemberExit.FOREIGN_DISK, ownership.reason());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.arkeeper.member.lifecycle;
 
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Seat;
@@ -14,7 +15,7 @@ import io.arkeeper.core.disk.Ownership;
 import io.arkeeper.core.forming.Forming;
 import io.arkeeper.core.membership.MembershipStep.Change;
 import io.arkeeper.core.membership.Scale;
-import io.arkeeper.member.ExitCode;
+import io.arkeeper.core.report.DiskUsage;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.QuorumSecurity;
 import io.arkeeper.member.chroot.ChrootLoop;
@@ -22,7 +23,6 @@ import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.connection.ProcessContext;
 import io.arkeeper.member.disk.DiskFailures;
-import io.arkeeper.member.disk.DiskUsage;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.membership.LeaderLoop;
@@ -267,7 +267,8 @@ public final class Member {
         if (!stop.isGiven()) {
             throw failure()
                     .orElseGet(() -> new MemberFailure(
-                            ExitCode.UNEXPECTED, "the server ended unexpectedly; see the lines above for the reason"));
+                            MemberExit.UNEXPECTED,
+                            "the server ended unexpectedly; see the lines above for the reason"));
         }
     }
 
@@ -302,13 +303,13 @@ public final class Member {
         return disk.isPresent()
                 ? disk
                 : foreign.map(why -> new MemberFailure(
-                        ExitCode.FOREIGN_DISK, "restarts, to wait before it takes part in an election: " + why));
+                        MemberExit.FOREIGN_DISK, "restarts, to wait before it takes part in an election: " + why));
     }
 
     private Optional<MemberFailure> diskFailure() {
         return fullVolume
                 .map(space -> new MemberFailure(
-                        ExitCode.DISK_FULL,
+                        MemberExit.DISK_FULL,
                         "%s; stops before a write fails, and starts again once there is enough space"
                                 .formatted(space.alarm())))
                 .or(() -> server.flatMap(EmbeddedServer::writeFailure)

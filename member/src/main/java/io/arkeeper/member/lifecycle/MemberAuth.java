@@ -2,8 +2,8 @@ package io.arkeeper.member.lifecycle;
 
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.InvalidSettings;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.auth.Passwords;
-import io.arkeeper.member.ExitCode;
 import io.arkeeper.member.Loop;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.auth.KdcCheck;
@@ -77,7 +77,7 @@ public final class MemberAuth implements AutoCloseable {
     }
 
     private static MemberFailure unusable(String what, String why) {
-        return new MemberFailure(ExitCode.BAD_CONFIGURATION, "the %s cannot be used: %s".formatted(what, why));
+        return new MemberFailure(MemberExit.BAD_CONFIGURATION, "the %s cannot be used: %s".formatted(what, why));
     }
 
     void start() {

@@ -1,11 +1,11 @@
 package io.arkeeper.member.lifecycle;
 
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.tls.TlsMigration;
 import io.arkeeper.core.tls.TlsState;
-import io.arkeeper.member.ExitCode;
 import io.arkeeper.member.Loop;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.QuorumSecurity;
@@ -93,7 +93,7 @@ public final class MemberTls implements PeerTls, QuorumSecurity, AutoCloseable {
             new TlsRequiredMarker(settings.data()).clear();
         } catch (IOException e) {
             throw new MemberFailure(
-                    ExitCode.DISK_NOT_WRITABLE,
+                    MemberExit.DISK_NOT_WRITABLE,
                     "%s cannot be written (%s); the file says that TLS is required, and must be deleted while TLS is disabled"
                             .formatted(settings.data(), e));
         }
@@ -108,7 +108,7 @@ public final class MemberTls implements PeerTls, QuorumSecurity, AutoCloseable {
             return new MemberTls(tls, store, marker);
         } catch (InvalidSetting e) {
             throw new MemberFailure(
-                    ExitCode.BAD_CONFIGURATION,
+                    MemberExit.BAD_CONFIGURATION,
                     "the certificates in %s cannot be used: %s".formatted(tls.material(), e.getMessage()));
         }
     }

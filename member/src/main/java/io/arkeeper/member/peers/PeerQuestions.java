@@ -6,6 +6,7 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.forming.PeerStatement;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -40,7 +41,7 @@ public final class PeerQuestions implements AutoCloseable {
     private static final Duration BRIEFLY = Duration.ofMillis(300); // many times what a normal peer takes
     private static final Duration BRIEFLY_WITH_TLS = Duration.ofSeconds(1); // a process's first handshake takes longer
     private static final int LONGEST_ANSWER = 1 << 20; // bytes
-    private static final String PATH = "/api/v1/member";
+    private static final String PATH = MemberReport.PATH;
     private static final int TLS_REQUIRED = 426;
 
     private final MemberIdentity self;

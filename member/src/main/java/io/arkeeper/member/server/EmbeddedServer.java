@@ -1,11 +1,11 @@
 package io.arkeeper.member.server;
 
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.member.ExitCode;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.ForeignEnsembles;
 import io.arkeeper.member.admission.QuorumSecurity;
@@ -109,7 +109,7 @@ public final class EmbeddedServer {
             config.parse(zooCfg.toString());
         } catch (ConfigException e) {
             throw new MemberFailure(
-                    ExitCode.BAD_CONFIGURATION,
+                    MemberExit.BAD_CONFIGURATION,
                     "ZooKeeper refuses %s (%s); correct the chart's values".formatted(zooCfg, rootMessage(e)),
                     e);
         }
@@ -121,12 +121,12 @@ public final class EmbeddedServer {
             main.runFromConfig(config);
         } catch (BindException e) {
             throw new MemberFailure(
-                    ExitCode.PORT_IN_USE,
+                    MemberExit.PORT_IN_USE,
                     "the client port %s cannot be bound (%s); stop the process that uses it or set clientPort"
                             .formatted(clients, e.getMessage()),
                     e);
         } catch (IOException | AdminServerException e) {
-            throw new MemberFailure(ExitCode.UNEXPECTED, "the server could not start (%s)".formatted(e), e);
+            throw new MemberFailure(MemberExit.UNEXPECTED, "the server could not start (%s)".formatted(e), e);
         } catch (RuntimeException e) {
             boolean loading = peer != null && !peer.isAlive();
             boolean unreadable = e.getCause() instanceof IOException
@@ -151,7 +151,7 @@ public final class EmbeddedServer {
     private static MemberFailure unreadable(EmbeddedConfig config, RuntimeException damage) {
         DatabaseFiles files = files(config);
         return new MemberFailure(
-                ExitCode.DATABASE_UNREADABLE,
+                MemberExit.DATABASE_UNREADABLE,
                 ("the database cannot be read: %s. Snapshots are in %s, transaction logs in %s, nothing was changed."
                                 + " If the other members serve, run 'arkeeper member resync' to have the leader send a full"
                                 + " copy; 'arkeeper member check' lists all damage")

@@ -2,7 +2,7 @@ package io.arkeeper.member.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.member.ExitCode;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -20,12 +20,12 @@ final class DiskFailuresTest {
                                 + " deleted")
                         .formatted(VOLUME))
                 .extracting(MemberFailure::code)
-                .isEqualTo(ExitCode.DISK_FULL);
+                .isEqualTo(MemberExit.DISK_FULL);
         assertThat(DiskFailures.of(VOLUME, new AccessDeniedException("/var/lib/zookeeper/data")))
                 .hasMessage("%s cannot be written (permission denied for /var/lib/zookeeper/data); make the volume"
                                 .formatted(VOLUME)
                         + " writable for the member's user (in the chart: fsGroup 1000)")
                 .extracting(MemberFailure::code)
-                .isEqualTo(ExitCode.DISK_NOT_WRITABLE);
+                .isEqualTo(MemberExit.DISK_NOT_WRITABLE);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Ports;
 import io.arkeeper.core.Role;
@@ -13,7 +14,6 @@ import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.DiskFinding;
 import io.arkeeper.core.disk.LogVolume;
 import io.arkeeper.core.forming.NewEnsemble;
-import io.arkeeper.member.ExitCode;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,7 +106,7 @@ final class MemberDiskTest {
 
         assertThatThrownBy(() -> disk.survey().find())
                 .isInstanceOfSatisfying(
-                        MemberFailure.class, e -> assertThat(e.code()).isEqualTo(ExitCode.FOREIGN_DISK));
+                        MemberFailure.class, e -> assertThat(e.code()).isEqualTo(MemberExit.FOREIGN_DISK));
     }
 
     @Test
@@ -192,7 +192,7 @@ final class MemberDiskTest {
 
         assertThatThrownBy(() -> disk.survey().find())
                 .isInstanceOfSatisfying(
-                        MemberFailure.class, e -> assertThat(e.code()).isEqualTo(ExitCode.FOREIGN_DISK))
+                        MemberFailure.class, e -> assertThat(e.code()).isEqualTo(MemberExit.FOREIGN_DISK))
                 .hasMessage("%s cannot be read (its format is 2, expected 1), so the owner of this volume is unknown;"
                                 .formatted(root.resolve("member.json"))
                         + " restore the file or empty the volume");
@@ -202,7 +202,7 @@ final class MemberDiskTest {
     void anotherProcessOnTheSameDiskIsRefused() {
         assertThatThrownBy(() -> MemberDisk.open(root, Optional.empty()))
                 .isInstanceOfSatisfying(
-                        MemberFailure.class, e -> assertThat(e.code()).isEqualTo(ExitCode.DISK_IN_USE))
+                        MemberFailure.class, e -> assertThat(e.code()).isEqualTo(MemberExit.DISK_IN_USE))
                 .hasMessage(
                         "%s is locked by another process; stop the other member that uses this volume".formatted(root));
     }
@@ -213,7 +213,7 @@ final class MemberDiskTest {
 
         assertThatThrownBy(() -> MemberDisk.open(occupied, Optional.empty()))
                 .isInstanceOfSatisfying(
-                        MemberFailure.class, e -> assertThat(e.code()).isEqualTo(ExitCode.DISK_NOT_WRITABLE))
+                        MemberFailure.class, e -> assertThat(e.code()).isEqualTo(MemberExit.DISK_NOT_WRITABLE))
                 .hasMessage("%1$s cannot be written (%1$s); make the volume writable for the member's user (in the"
                                 .formatted(occupied)
                         + " chart: fsGroup 1000)");

@@ -61,7 +61,7 @@ final class HttpApiPageIT {
     /** Also those that a member has only when something is wrong. */
     @Test
     void everyDocumentedFieldIsWritten() {
-        String code = SourceCode.of("member");
+        String code = SourceCode.of("member") + SourceCode.of("core");
 
         assertThat(REPORTS.stream()
                         .flatMap(path -> documentedFields(path).stream())

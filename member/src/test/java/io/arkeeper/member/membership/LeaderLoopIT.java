@@ -83,7 +83,7 @@ final class LeaderLoopIT {
     @Test
     void aMemberOfAnotherVersionOrReleaseMustNotJoin() throws Exception {
         String body = """
-                {"namespace":"%s","statefulSet":"zk","ordinal":%d,"servers":3,"zookeeper":"%s",
+                {"name":"zk-%2$d","namespace":"%s","statefulSet":"zk","ordinal":%d,"servers":3,"zookeeper":"%s",
                  "ready":true,"disk":{"content":"DATA"},"leader":1,"epoch":1}
                 """;
         talks(1, body.formatted("test", 1, "3.8.4"));

@@ -22,7 +22,8 @@ final class PeerAnswerTest {
     private static final String LINE = "server.1=zk-0.h.prod.svc.cluster.local:2888:3888:participant;0.0.0.0:2181";
 
     private static String body(String more) {
-        return "{\"namespace\":\"prod\",\"statefulSet\":\"zk\",\"ordinal\":1,\"servers\":3" + more + "}";
+        return "{\"name\":\"zk-1\",\"namespace\":\"prod\",\"statefulSet\":\"zk\",\"ordinal\":1,\"servers\":3" + more
+                + "}";
     }
 
     private static PeerStatement statement(MemberIdentity expected, String body) {
@@ -105,8 +106,9 @@ final class PeerAnswerTest {
     @Test
     void anObserverIsKnownAsOne() {
         MemberIdentity observer = new MemberIdentity("prod", "zk-observer", 1, Role.OBSERVER);
-        String answer = "{\"namespace\":\"prod\",\"statefulSet\":\"zk-observer\",\"ordinal\":1,\"servers\":3,"
-                + "\"observer\":true,\"disk\":{\"content\":\"EMPTY\"}}";
+        String answer =
+                "{\"name\":\"zk-observer-1\",\"namespace\":\"prod\",\"statefulSet\":\"zk-observer\",\"ordinal\":1,\"servers\":3,"
+                        + "\"observer\":true,\"disk\":{\"content\":\"EMPTY\"}}";
 
         assertThat(statement(observer, answer))
                 .isEqualTo(new Answered(DiskContent.EMPTY, 3, Optional.empty(), false, Optional.empty()));

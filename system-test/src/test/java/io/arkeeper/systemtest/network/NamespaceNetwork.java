@@ -135,7 +135,7 @@ public final class NamespaceNetwork implements PodNetwork, AutoCloseable {
         return List.of(program, "--net=/run/netns/" + namespace(id.ordinal()));
     }
 
-    @Override
+    /** Gives a pod without a process another address. */
     public synchronized void move(MemberId id, String address) {
         inside(namespace(id.ordinal()), "ip", "addr", "flush", "dev", INTERFACE);
         inside(namespace(id.ordinal()), "ip", "addr", "add", address + "/24", "dev", INTERFACE);

@@ -21,7 +21,7 @@ import java.util.OptionalInt;
  *   <li>If the startup or liveness probe fails, the process gets SIGTERM, is killed after the grace period, and is
  * restarted as after a crash.
  *   <li>If the process exits without being asked to, that is a crash: it is restarted after {@link BackOff}.
- *   <li>If the pod was deleted, or exits with 0 after its startup (because another program sent SIGTERM), a new pod
+ *   <li>If the process exits with 0 after its startup (because another program sent SIGTERM), a new pod
  * replaces it immediately.
  * </ol>
  *
@@ -38,7 +38,6 @@ public final class PodLife {
     private int restarts;
     private OptionalInt lastExit = OptionalInt.empty();
 
-    private boolean automaticRestarts = true;
     private boolean wanted;
     private boolean deleted;
     private boolean startedUp;
@@ -68,11 +67,6 @@ public final class PodLife {
         return lastExit;
     }
 
-    /** Whether a pod that exits is restarted automatically. On, as in Kubernetes; tests switch it off. */
-    public void automaticRestarts(boolean on) {
-        automaticRestarts = on;
-    }
-
     /** When {@link #due} has to be called at the latest. */
     public long dueAt() {
         long earliest = wakeAt;
@@ -87,34 +81,15 @@ public final class PodLife {
         return state == PodState.STOPPED || state == PodState.BACK_OFF ? begin(now, true) : List.of();
     }
 
-    /** Stops the pod until {@link #start}. */
+    /** Deletes the pod. A new one replaces it after {@link #start}. */
     public List<PodAction> stop(long now) {
         wanted = false;
+        deleted = true;
         if (state == PodState.BACK_OFF) {
             enter(PodState.STOPPED, "stopped");
             wakeAt = Long.MAX_VALUE;
         }
         return state.hasProcess() && state != PodState.TERMINATING ? terminate(now, "told to stop") : List.of();
-    }
-
-    /** Deletes the pod; a new one replaces it. */
-    public List<PodAction> delete(long now) {
-        deleted = true;
-        if (state == PodState.BACK_OFF) {
-            return begin(now, true);
-        }
-        return state.hasProcess() && state != PodState.TERMINATING ? terminate(now, "deleted") : List.of();
-    }
-
-    /** Kills the process, as in a crash. */
-    public List<PodAction> kill() {
-        if (!state.hasProcess()) {
-            return List.of();
-        }
-        wakeAt = Long.MAX_VALUE;
-        startedUp = false; // this is not a normal exit, whatever the exit code
-        enter(PodState.TERMINATING, "killed");
-        return List.of(new PodAction.Kill());
     }
 
     public List<PodAction> due(long now) {
@@ -175,8 +150,8 @@ public final class PodLife {
         startedUp = false;
         probes.clear();
         wakeAt = Long.MAX_VALUE;
-        if (!wanted || !automaticRestarts) {
-            enter(PodState.STOPPED, wanted ? "ended with exit code " + code : "stopped");
+        if (!wanted) {
+            enter(PodState.STOPPED, "stopped");
             return List.of();
         }
         if (isReplaced) {

@@ -151,7 +151,7 @@ final class PodLifeTest {
     @Test
     void isKilledWhenTheGracePeriodIsOver() {
         becomeReady();
-        life.delete(now);
+        life.stop(now);
 
         assertThat(afterSeconds(59)).isEmpty();
         assertThat(afterSeconds(1)).containsExactly(new Kill());
@@ -162,7 +162,8 @@ final class PodLifeTest {
     void aDeletedPodIsReplacedAtOnceWhateverItsExitCode() {
         becomeReady();
 
-        assertThat(life.delete(now)).containsExactly(new Terminate());
+        assertThat(life.stop(now)).containsExactly(new Terminate());
+        assertThat(life.start(now)).isEmpty();
         assertThat(life.exited(137, now)).containsExactly(new Start(true));
         assertThat(life.restarts()).isZero();
     }
@@ -204,7 +205,8 @@ final class PodLifeTest {
         life.exited(1, now);
         life.exited(1, now);
 
-        assertThat(life.delete(now)).containsExactly(new Start(true));
+        life.stop(now);
+        assertThat(life.start(now)).containsExactly(new Start(true));
         assertThat(life.restarts()).isZero();
         assertThat(life.exited(1, now)).containsExactly(new Start(false));
     }
@@ -222,7 +224,7 @@ final class PodLifeTest {
     }
 
     @Test
-    void aPodInBackOffIsStoppedWithoutMoreAdo() {
+    void aPodInBackOffIsStoppedAtOnce() {
         becomeReady();
         life.exited(1, now);
         life.exited(1, now);
@@ -233,20 +235,8 @@ final class PodLifeTest {
     }
 
     @Test
-    void withoutAutomaticRestartsADeadPodStaysDead() {
-        life.automaticRestarts(false);
-        becomeReady();
-        assertThat(life.kill()).containsExactly(new Kill());
-
-        assertThat(life.exited(137, now)).isEmpty();
-        assertThat(life.state()).isEqualTo(PodState.STOPPED);
-        assertThat(life.reason()).isEqualTo("ended with exit code 137");
-    }
-
-    @Test
     void aKilledPodCountsAsCrashed() {
         becomeReady();
-        life.kill();
 
         assertThat(life.exited(137, now)).containsExactly(new Start(false));
         assertThat(life.restarts()).isEqualTo(1);
@@ -255,11 +245,11 @@ final class PodLifeTest {
     @Test
     void answersThatComeTooLateChangeNothing() {
         becomeReady();
-        life.delete(now);
+        life.stop(now);
 
         assertThat(life.answered(READINESS, true, "serves", now)).isEmpty();
         assertThat(life.state()).isEqualTo(PodState.TERMINATING);
-        assertThat(life.reason()).isEqualTo("deleted");
+        assertThat(life.reason()).isEqualTo("told to stop");
     }
 
     @Test

@@ -11,6 +11,8 @@ import io.arkeeper.core.membership.MembershipStep.Remove;
 import io.arkeeper.core.membership.MembershipStep.Settled;
 import io.arkeeper.core.membership.MembershipStep.Wait;
 import io.arkeeper.core.membership.Presence;
+import io.arkeeper.core.report.EnsembleReport;
+import io.arkeeper.core.report.MembershipView;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.lifecycle.MemberStatus;
 import io.arkeeper.member.membership.MembershipReport;
@@ -22,52 +24,43 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/**
- * The JSON of {@code /api/v1/ensemble}: the members, and what the leader does about the membership. Members that do not
- * lead name the leader.
- */
-final class EnsembleReport {
+/** Collects the member's {@link EnsembleReport}. */
+final class EnsembleReporter {
 
     private final Member member;
 
-    EnsembleReport(Member member) {
+    EnsembleReporter(Member member) {
         this.member = member;
     }
 
     String json() throws IOException {
-        MemberStatus status = member.status();
-        Map<String, Object> fields = new LinkedHashMap<>();
-        status.server().flatMap(ServerView::leader).ifPresent(leader -> fields.put("leader", name(leader)));
-        status.config().ifPresent(config -> addConfig(fields, config));
-        member.membership().ifPresent(report -> addMembership(fields, report));
-        member.lastChange().ifPresent(last -> fields.put("lastChange", lastChange(last)));
-        return JSON.std.asString(fields);
+        return JSON.std.asString(report(member.status()).toMap());
     }
 
-    private void addConfig(Map<String, Object> fields, EnsembleConfig config) {
-        fields.put("configVersion", "0x" + config.versionText());
-        fields.put("voters", names(config.voters()));
-        fields.put("observers", names(config.observers()));
+    private EnsembleReport report(MemberStatus status) {
+        Optional<EnsembleConfig> config = status.config();
+        Optional<MembershipReport> membership = member.membership();
+        return new EnsembleReport(
+                status.server().flatMap(ServerView::leader).map(this::name),
+                config.map(known -> "0x" + known.versionText()),
+                config.map(known -> names(known.voters())).orElse(List.of()),
+                config.map(known -> names(known.observers())).orElse(List.of()),
+                membership.map(next ->
+                        new MembershipView(kind(next.step()), next.step().reason(), next.target())),
+                membership.flatMap(MembershipReport::view).map(this::seen),
+                member.lastChange().map(this::lastChange));
     }
 
-    private void addMembership(Map<String, Object> fields, MembershipReport report) {
-        Map<String, Object> step = new LinkedHashMap<>();
-        step.put("kind", kind(report.step()));
-        step.put("reason", report.step().reason());
-        fields.put("target", report.target());
-        fields.put("step", step);
-        report.view().ifPresent(view -> fields.put("seen", seen(view)));
-    }
-
-    private Map<String, Object> lastChange(PerformedChange last) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("kind", kind(last.change()));
-        fields.put("member", name(changed(last.change())));
-        fields.put("reason", last.change().reason());
-        fields.put("configVersion", "0x" + last.config().versionText());
-        fields.put("at", last.at().toString());
-        return fields;
+    private EnsembleReport.LastChange lastChange(PerformedChange last) {
+        return new EnsembleReport.LastChange(
+                kind(last.change()),
+                name(changed(last.change())),
+                last.change().reason(),
+                "0x" + last.config().versionText(),
+                last.at());
     }
 
     private static MemberId changed(Change change) {
@@ -79,7 +72,7 @@ final class EnsembleReport {
 
     private Map<String, String> seen(EnsembleView view) {
         Map<String, String> seen = new LinkedHashMap<>();
-        for (Map.Entry<MemberId, Presence> entry : new java.util.TreeMap<>(view.seen()).entrySet()) {
+        for (Map.Entry<MemberId, Presence> entry : new TreeMap<>(view.seen()).entrySet()) {
             String leaving = view.isLeaving(entry.getKey()) ? ", leaving" : "";
             seen.put(name(entry.getKey()), entry.getValue() + leaving);
         }

@@ -1,4 +1,4 @@
-package io.arkeeper.member;
+package io.arkeeper.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,14 +8,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The table in docs/commands.md is the enum. */
-final class ExitCodeTest {
+final class MemberExitTest {
 
     @Test
     void everyCodeIsDocumentedWithItsMeaning() {
         assertThat(ManualPage.of("commands.md")
                         .section("## Exit codes of a member")
                         .rows())
-                .isEqualTo(Arrays.stream(ExitCode.values())
+                .isEqualTo(Arrays.stream(MemberExit.values())
                         .map(code -> List.of(Integer.toString(code.number()), "`" + code + "`", code.meaning()))
                         .toList());
     }

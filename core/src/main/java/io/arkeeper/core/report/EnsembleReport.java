@@ -1,0 +1,79 @@
+package io.arkeeper.core.report;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A member's answer at {@value #PATH}: the members by their pods' names, and what the leader does about the membership.
+ *
+ * @param configVersion empty, as the voters and observers are, until the member knows a configuration
+ * @param membership only the leader reports it
+ * @param seen how the leader sees each member
+ */
+public record EnsembleReport(
+        Optional<String> leader,
+        Optional<String> configVersion,
+        List<String> voters,
+        List<String> observers,
+        Optional<MembershipView> membership,
+        Optional<Map<String, String>> seen,
+        Optional<LastChange> lastChange) {
+
+    public static final String PATH = "/api/v1/ensemble";
+
+    /** The last change of the membership that this member made as leader. */
+    public record LastChange(String kind, String member, String reason, String configVersion, Instant at) {
+
+        private static LastChange from(FieldReader fields) {
+            return new LastChange(
+                    fields.required("kind", FieldReader::text),
+                    fields.required("member", FieldReader::text),
+                    fields.required("reason", FieldReader::text),
+                    fields.required("configVersion", FieldReader::text),
+                    fields.required("at", FieldReader::instant));
+        }
+
+        private Map<String, Object> toMap() {
+            return new FieldWriter()
+                    .put("kind", kind)
+                    .put("member", member)
+                    .put("reason", reason)
+                    .put("configVersion", configVersion)
+                    .put("at", at.toString())
+                    .toMap();
+        }
+    }
+
+    /** @throws UnreadableReport if the fields are not such a report; unknown fields are ignored */
+    public static EnsembleReport fromMap(Map<?, ?> map) {
+        FieldReader fields = new FieldReader(map);
+        Optional<MembershipView> membership = fields.object("step")
+                .map(step -> new MembershipView(
+                        step.text("kind").orElse("?"),
+                        step.required("reason", FieldReader::text),
+                        fields.text("target").orElse("")));
+        return new EnsembleReport(
+                fields.text("leader"),
+                fields.text("configVersion"),
+                fields.texts("voters"),
+                fields.texts("observers"),
+                membership,
+                fields.object("seen").map(FieldReader::asTexts),
+                fields.object("lastChange").map(LastChange::from));
+    }
+
+    public Map<String, Object> toMap() {
+        FieldWriter fields = new FieldWriter().putIfKnown("leader", leader);
+        configVersion.ifPresent(version ->
+                fields.put("configVersion", version).put("voters", voters).put("observers", observers));
+        membership.ifPresent(next -> {
+            FieldWriter step = new FieldWriter().put("kind", next.step()).put("reason", next.reason());
+            fields.put("target", next.target()).put("step", step.toMap());
+        });
+        return fields.putIfKnown("seen", seen)
+                .putIfKnown("lastChange", lastChange.map(LastChange::toMap))
+                .toMap();
+    }
+}

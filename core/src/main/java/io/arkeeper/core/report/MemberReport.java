@@ -1,0 +1,191 @@
+package io.arkeeper.core.report;
+
+import io.arkeeper.core.Cause;
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Role;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A member's answer at {@value #PATH}; {@code docs/commands.md} explains each field. A member leaves out what it does not
+ * know yet. States and roles are text, so that the report of a newer member can be read.
+ *
+ * @param time the member's clock when it answered
+ * @param state e.g. {@code WAITING_FOR_NAME}
+ * @param cause why it does not serve; empty if it serves, or if a newer member reports an unknown cause
+ * @param reason why it is or is not ready, one sentence
+ * @param role leader, follower, observer, looking or none
+ * @param zxid e.g. {@code 0x100000003}
+ * @param servers the wanted number of voters
+ * @param ensemble the ID of the ensemble that its volume belongs to
+ * @param proposal the ID that a member with an empty volume proposes for a new ensemble
+ * @param tls empty if it has no certificate
+ */
+public record MemberReport(
+        String name,
+        Optional<MemberIdentity> identity,
+        int id,
+        Optional<String> version,
+        Optional<String> zookeeper,
+        Optional<Long> pid,
+        Optional<Integer> controlPort,
+        Optional<Instant> startedAt,
+        Optional<Instant> time,
+        String state,
+        boolean ready,
+        Optional<Cause> cause,
+        String reason,
+        String role,
+        Optional<Integer> leader,
+        Optional<Long> epoch,
+        Optional<String> zxid,
+        Optional<String> differsSince,
+        Optional<Long> connections,
+        Optional<Long> znodes,
+        Optional<Integer> servers,
+        boolean leaving,
+        Optional<String> ensemble,
+        Optional<String> proposal,
+        Optional<EnsembleConfig> config,
+        VolumeReport disk,
+        Optional<TlsReport> tls,
+        AuthReport auth) {
+
+    public static final String PATH = "/api/v1/member";
+
+    /** @throws UnreadableReport if the fields are not a member's report; unknown fields are ignored */
+    public static MemberReport fromMap(Map<?, ?> map) {
+        FieldReader fields = new FieldReader(map);
+        return new MemberReport(
+                fields.required("name", FieldReader::text),
+                identity(fields),
+                fields.integer("id").orElse(0),
+                fields.text("version"),
+                fields.text("zookeeper"),
+                fields.number("pid"),
+                fields.integer("controlPort"),
+                fields.instant("startedAt"),
+                fields.instant("time"),
+                fields.text("state").orElse("?"),
+                fields.isTrue("ready"),
+                cause(fields),
+                fields.text("reason").orElse(""),
+                fields.text("role").orElse("none"),
+                fields.integer("leader"),
+                fields.number("epoch"),
+                fields.text("zxid"),
+                fields.text("differsSince"),
+                fields.number("connections"),
+                fields.number("znodes"),
+                fields.integer("servers"),
+                fields.isTrue("leaving"),
+                fields.text("ensemble"),
+                fields.text("proposal"),
+                config(map),
+                VolumeReport.from(fields.object("disk").orElse(FieldReader.EMPTY)),
+                fields.object("tls").map(TlsReport::from),
+                AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)));
+    }
+
+    public Map<String, Object> toMap() {
+        return new FieldWriter()
+                .put("name", name)
+                .putIfKnown("namespace", identity.map(MemberIdentity::namespace))
+                .putIfKnown("statefulSet", identity.map(MemberIdentity::statefulSet))
+                .putIfKnown("ordinal", identity.map(MemberIdentity::ordinal))
+                .put("id", id)
+                .putIfKnown("observer", identity.map(MemberIdentity::isObserver))
+                .putIfKnown("version", version)
+                .putIfKnown("zookeeper", zookeeper)
+                .putIfKnown("pid", pid)
+                .putIfKnown("controlPort", controlPort)
+                .putIfKnown("startedAt", startedAt.map(Instant::toString))
+                .putIfKnown("time", time.map(Instant::toString))
+                .put("state", state)
+                .put("ready", ready)
+                .putIfKnown("cause", cause.map(Cause::label))
+                .put("reason", reason)
+                .put("role", role)
+                .putIfKnown("leader", leader)
+                .putIfKnown("epoch", epoch)
+                .putIfKnown("zxid", zxid)
+                .putIfKnown("differsSince", differsSince)
+                .putIfKnown("connections", connections)
+                .putIfKnown("znodes", znodes)
+                .putIfKnown("servers", servers)
+                .put("leaving", leaving)
+                .putIfKnown("ensemble", ensemble)
+                .putIfKnown("proposal", proposal)
+                .putIfKnown("configVersion", configVersion())
+                .putIfKnown("config", config.map(EnsembleConfig::lines))
+                .putIfKnown("peers", config.map(this::peers))
+                .put("disk", disk.toMap())
+                .putIfKnown("tls", tls.map(TlsReport::toMap))
+                .put("auth", auth.toMap())
+                .toMap();
+    }
+
+    /** E.g. {@code 0x100000000}. */
+    public Optional<String> configVersion() {
+        return config.map(known -> "0x" + known.versionText());
+    }
+
+    private List<Map<String, Object>> peers(EnsembleConfig known) {
+        return known.seats().values().stream()
+                .map(seat -> new FieldWriter()
+                        .put("id", seat.id().value())
+                        .put("name", seat.podName())
+                        .put("host", seat.host())
+                        .put("role", seat.role().keyword())
+                        .put("self", seat.id().value() == id)
+                        .toMap())
+                .toList();
+    }
+
+    /** Reads {@code config} and {@code configVersion}, which the answer at {@code /disk} has too. */
+    public static Optional<EnsembleConfig> config(Map<?, ?> map) {
+        FieldReader fields = new FieldReader(map);
+        List<String> lines = fields.texts("config");
+        if (lines.isEmpty()) {
+            return Optional.empty();
+        }
+        String hex = fields.text("configVersion").orElse("0x0");
+        long version = fields.parse(
+                "configVersion", "a hexadecimal number", () -> Long.parseUnsignedLong(hex.replace("0x", ""), 16));
+        return Optional.of(
+                fields.parse("config", "server lines", () -> EnsembleConfig.parse(version, String.join("\n", lines))));
+    }
+
+    private static Optional<MemberIdentity> identity(FieldReader fields) {
+        Role role = fields.isTrue("observer") ? Role.OBSERVER : Role.VOTER;
+        return fields.text("statefulSet").map(set -> {
+            String namespace = fields.required("namespace", FieldReader::text);
+            int ordinal = fields.required("ordinal", FieldReader::integer);
+            return fields.parse(
+                    "statefulSet", "that of a member", () -> new MemberIdentity(namespace, set, ordinal, role));
+        });
+    }
+
+    private static Optional<Cause> cause(FieldReader fields) {
+        if (fields.isTrue("ready")) {
+            return Optional.empty();
+        }
+        Optional<String> label = fields.text("cause");
+        return label.isPresent() ? Cause.of(label.get()) : fields.text("state").flatMap(MemberReport::causeOfState);
+    }
+
+    /** Members of version 0.1.0 report no cause. These states have only one. */
+    private static Optional<Cause> causeOfState(String state) {
+        return switch (state) {
+            case "CHECKING_DISK", "STARTING" -> Optional.of(Cause.STARTING);
+            case "WAITING_FOR_SPACE" -> Optional.of(Cause.DISK_FULL);
+            case "WAITING_FOR_NAME" -> Optional.of(Cause.NAME_UNRESOLVED);
+            case "BROKEN" -> Optional.of(Cause.DATABASE_UNREADABLE);
+            case "STOPPING" -> Optional.of(Cause.STOPPING);
+            default -> Optional.empty();
+        };
+    }
+}

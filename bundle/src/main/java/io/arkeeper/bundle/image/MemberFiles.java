@@ -18,6 +18,7 @@ final class MemberFiles {
     // A client runs for a second: one collector thread, one compiler, a small heap beside the member's.
     private static final List<String> CLIENT_FLAGS = List.of(
             "-XX:+UseSerialGC",
+            "-XX:+UseCompactObjectHeaders", // like the member, whose AOT cache it uses
             "-XX:TieredStopAtLevel=1",
             "-Xms16m",
             "-Xmx128m",

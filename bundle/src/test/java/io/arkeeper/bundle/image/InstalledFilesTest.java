@@ -74,6 +74,7 @@ class InstalledFilesTest {
                         """)
                 .containsEntry("opt/arkeeper/client.args", """
                         -XX:+UseSerialGC
+                        -XX:+UseCompactObjectHeaders
                         -XX:TieredStopAtLevel=1
                         -Xms16m
                         -Xmx128m

@@ -59,13 +59,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** An ensemble that is not started yet. */
     static TestEnsemble of(Path root, TestRelease release) {
-        return of(
-                root,
-                release,
-                QuickMember.of(
-                        Path.of(System.getProperty("arkeeper.member")),
-                        Path.of("target", "quick-member"),
-                        TestEnsemble::rehearse));
+        return of(root, release, QuickMember.DISTRIBUTION);
     }
 
     private static TestEnsemble of(Path root, TestRelease release, MemberDistribution member) {
@@ -73,25 +67,6 @@ public final class TestEnsemble implements AutoCloseable {
         return new TestEnsemble(
                 new LocalEnsemble(release.read(manifest), member, new InstanceDirectory(root), release.network()),
                 manifest);
-    }
-
-    /** Three members of a distribution start, elect, lose a leader, serve a client, and end. */
-    private static void rehearse(MemberDistribution member) {
-        try {
-            Path root = Files.createTempDirectory(member.home(), "rehearsal-");
-            try (TestEnsemble ensemble = of(root, TestRelease.WITH_DEFAULT_TICKS, member)) {
-                ensemble.pods.start();
-                ensemble.awaitReady();
-                try (ZooKeeper client = connect(ensemble.clients())) {
-                    client.exists("/", false);
-                }
-                String former = ensemble.leader();
-                ensemble.stop(former);
-                ensemble.stop(ensemble.leaderOtherThan(former));
-            }
-        } catch (Exception e) {
-            throw new IllegalStateException("the members do not rehearse", e);
-        }
     }
 
     /** Started, all members ready. */

@@ -3,7 +3,6 @@ package io.arkeeper.bundle.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
-import io.arkeeper.bundle.oci.BlobDirectory;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
@@ -12,9 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,14 +20,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes the AOT cache in a training run: three members from the unpacked layers on loopback addresses.
+ * Makes the AOT cache in a training run: three members on loopback addresses.
  *
  * <p>The recorded member is first a follower and, after the leader stops, the leader, so that the cache covers both
- * roles. It asks the Kubernetes API for the size of the ensemble, like any member in a pod. The JVM accepts a cache
- * only if jars and runtime have the same times and sizes as in the training, hence the unpacked layers; their directory
- * may differ. The cache differs from run to run, and holds no secrets: it has only classes and objects of the JDK.
+ * roles. It asks the Kubernetes API for the size of the ensemble, like any member in a pod.
+ * The cache differs from run to run, and holds no secrets: it has only classes and objects of the JDK.
  */
-final class AotTraining {
+public final class AotTraining {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60); // enough for a busy machine with a slow disk
     private static final int POLL_INTERVAL_MS = 50;
@@ -39,26 +35,18 @@ final class AotTraining {
     private static final int RECORDED = 2; // the highest id leads first, then the next one
     private static final String HEAP = "256m"; // compressed pointers, like any heap below 32 GiB
 
-    private final List<Layer> layers;
-    private final BlobDirectory blobs;
-    private final Instant modified;
+    private final List<String> java;
 
-    /** @param layers Java, ZooKeeper and member, unpacked for the training */
-    AotTraining(List<Layer> layers, BlobDirectory blobs, Instant modified) {
-        this.layers = List.copyOf(layers);
-        this.blobs = blobs;
-        this.modified = modified;
+    /** @param java the command that starts the member's JVM, with flags and class path, without an AOT cache */
+    public AotTraining(List<String> java) {
+        this.java = List.copyOf(java);
     }
 
-    Layer layer() throws IOException {
-        Path work = Files.createTempDirectory("arkeeper-aot-");
+    /** Runs the training, which takes some seconds, and writes the cache to this file. */
+    public void write(Path aot) throws IOException {
+        Path work = Files.createTempDirectory("arkeeper-training-");
         try {
-            Path root = Files.createDirectory(work.resolve("root"));
-            LayerFiles.unpack(layers, blobs, root);
-            Path aot = work.resolve("member.aot");
-            train(work, root, aot);
-            FileTree tree = new FileTree().file(MemberFiles.AOT_CACHE.substring(1), Content.of(aot));
-            return new LayerFiles(modified).write("aot", tree, blobs, false);
+            train(work, aot);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while training the AOT cache", e);
@@ -67,8 +55,7 @@ final class AotTraining {
         }
     }
 
-    private void train(Path work, Path root, Path aot) throws IOException, InterruptedException {
-        Files.setLastModifiedTime(root, FileTime.from(modified));
+    private void train(Path work, Path aot) throws IOException, InterruptedException {
         List<TrainingMember> members = new ArrayList<>();
         String network = "127.%d.%d"
                 .formatted(
@@ -83,16 +70,16 @@ final class AotTraining {
         try (TrainingApi api = TrainingApi.start(work.resolve("service-account"), network + ".99", SERVERS)) {
             for (int ordinal = 0; ordinal < SERVERS; ordinal++) {
                 List<String> recording = ordinal + 1 == RECORDED ? recording(aot) : List.of();
-                members.add(TrainingMember.start(work, root, network, ordinal, recording, api.environment()));
+                members.add(TrainingMember.start(work, java, network, ordinal, recording, api.environment()));
             }
             for (TrainingMember member : members) {
                 member.awaitReady();
             }
             TrainingMember recorded = members.get(RECORDED - 1);
-            recorded.exercise(root);
+            recorded.exercise(java);
             members.getLast().stop();
             recorded.awaitRole("leader");
-            recorded.exercise(root);
+            recorded.exercise(java);
             api.requireRequest();
             recorded.process().destroy();
             members.getFirst().kill(); // no longer needed; making the cache uses all processors
@@ -121,7 +108,7 @@ final class AotTraining {
 
         static TrainingMember start(
                 Path work,
-                Path root,
+                List<String> java,
                 String network,
                 int ordinal,
                 List<String> recording,
@@ -129,8 +116,7 @@ final class AotTraining {
                 throws IOException {
             String address = network + "." + (ordinal + 1);
             Path log = work.resolve("zk-" + ordinal + ".log");
-            List<String> command = new ArrayList<>(List.of(root.resolve(JavaRuntime.HOME + "/bin/java") + ""));
-            command.addAll(arguments(root));
+            List<String> command = new ArrayList<>(java);
             command.addAll(recording);
             command.addAll(List.of(
                     "-Djdk.net.hosts.file=" + work.resolve("hosts"),
@@ -157,14 +143,6 @@ final class AotTraining {
             return new TrainingMember(builder.start(), address, log);
         }
 
-        /** The arguments of the image with paths below {@code root}, without the AOT cache. */
-        private static List<String> arguments(Path root) throws IOException {
-            return Files.readAllLines(root.resolve(MemberFiles.MEMBER_ARGUMENTS.substring(1))).stream()
-                    .filter(line -> !line.startsWith("-XX:AOTCache"))
-                    .map(line -> line.replace(MemberFiles.HOME, root + MemberFiles.HOME))
-                    .toList();
-        }
-
         void awaitReady() throws IOException, InterruptedException {
             await("became ready", () -> get("/readyz").statusCode() == 200);
         }
@@ -177,12 +155,11 @@ final class AotTraining {
         }
 
         /** Sends requests like those of probes, Prometheus and clients. */
-        void exercise(Path root) throws IOException, InterruptedException {
+        void exercise(List<String> java) throws IOException, InterruptedException {
             for (String path : List.of("/livez", "/readyz", "/startupz", "/metrics", "/api/v1/member")) {
                 get(path);
             }
-            List<String> command = new ArrayList<>(List.of(root.resolve(JavaRuntime.HOME + "/bin/java") + ""));
-            command.addAll(arguments(root));
+            List<String> command = new ArrayList<>(java);
             command.addAll(List.of("-Xmx64m", "io.arkeeper.member.client.LineClient", address + ":2181"));
             Process client = new ProcessBuilder(command)
                     .redirectErrorStream(true)

@@ -139,7 +139,7 @@ public final class ImageBuilder {
         layers.addAll(List.of(java, zooKeeper, member));
         if (aot) {
             progress.started(platform, "train the AOT cache with three members");
-            layers.add(finished(platform, new AotTraining(List.of(java, zooKeeper, member), blobs, created).layer()));
+            layers.add(finished(platform, AotLayer.train(List.of(java, zooKeeper, member), blobs, created)));
         }
         Descriptor manifest = manifest(platform, name, layers);
         return new PlatformImage(platform, manifest, layers, packages, javaVersion);

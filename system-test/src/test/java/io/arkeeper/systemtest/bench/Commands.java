@@ -1,11 +1,15 @@
 package io.arkeeper.systemtest.bench;
 
+import io.arkeeper.cli.MemberTraining;
+import io.arkeeper.cli.local.MemberDistribution;
+import io.arkeeper.testing.ClientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The commands that start the servers of an ensemble, each on its own address: plain {@code QuorumPeerMain} or members,
- * with the same jars, JVM and flags.
+ * with the same jars, JVM and heap. Members have their flags and their AOT cache, as in the image.
  *
  * @param home the member's distribution
  * @param work where each has its directory
@@ -32,14 +36,11 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         return "127.0.%d.%d".formatted(subnet, ordinal + 1);
     }
 
-    private List<String> java(String... more) throws IOException {
+    /** Plain servers have the members' collector, and otherwise the JVM's defaults. */
+    private List<String> java(String... more) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        Files.readAllLines(home.resolve("member.args")).stream()
-                .takeWhile(line -> !line.equals("-cp"))
-                .filter(line -> line.startsWith("-"))
-                .forEach(command::add);
-        command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
+        command.addAll(List.of("-XX:+UseG1GC", "-Xms" + heap, "-Xmx" + heap));
         command.addAll(Arrays.asList(more));
         return command;
     }
@@ -62,6 +63,27 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
                 """.formatted(address(subnet, ordinal)), Stream.of(provider + "/*"));
     }
 
+    /** The same with TLS for clients and between servers. */
+    ProcessBuilder withTls(int subnet, int ordinal, ClientFiles files) throws IOException {
+        return plain(
+                ordinal,
+                quorum(subnet)
+                        + """
+                serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
+                secureClientPortAddress=%s
+                secureClientPort=%d
+                sslQuorum=true
+                ssl.keyStore.location=%3$s
+                ssl.trustStore.location=%4$s
+                ssl.hostnameVerification=false
+                ssl.quorum.keyStore.location=%3$s
+                ssl.quorum.trustStore.location=%4$s
+                ssl.quorum.hostnameVerification=false
+                """.formatted(
+                                address(subnet, ordinal), Members.SECURE_CLIENTS, files.keys(), files.authorities()),
+                Stream.empty());
+    }
+
     private String quorum(int subnet) {
         String servers = IntStream.range(0, most)
                 .mapToObj(other -> "server.%d=%2$s:2888:3888;%2$s:2181\n".formatted(other + 1, address(subnet, other)))
@@ -80,6 +102,7 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
                     tickTime=2000
                     initLimit=10
                     syncLimit=5
+                    maxClientCnxns=1000
                     admin.enableServer=false
                     4lw.commands.whitelist=srvr
                     %s""".formatted(data, members));
@@ -92,7 +115,7 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         return new ProcessBuilder(java(
                 "-Dlogback.configurationFile=file:" + logback,
                 "-cp",
-                Stream.concat(jars(false), moreJars).collect(Collectors.joining(":")),
+                Stream.concat(zooKeeperJars(), moreJars).collect(Collectors.joining(":")),
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 config.toString()));
     }
@@ -123,12 +146,11 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         List<String> properties = new ArrayList<>(settings);
         properties.add("service=zk-headless");
         Files.write(directory.resolve("member.properties"), properties);
-        List<String> command = java(options);
-        command.addAll(List.of(
-                "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
-                "-cp",
-                jars(true).collect(Collectors.joining(":")),
-                "io.arkeeper.member.Main"));
+        MemberDistribution distribution = new MemberDistribution(home);
+        MemberTraining.train(distribution);
+        List<String> command = distribution.java(List.of("-Xms" + heap, "-Xmx" + heap));
+        command.addAll(List.of(options));
+        command.addAll(List.of("-Djdk.net.hosts.file=" + directory.resolve("hosts"), "io.arkeeper.member.Main"));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment()
                 .keySet()
@@ -142,10 +164,18 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         return builder;
     }
 
-    private Stream<String> jars(boolean own) throws IOException {
+    void deleteData() throws IOException {
+        try (Stream<Path> files = Files.walk(work)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private Stream<String> zooKeeperJars() throws IOException {
         try (Stream<Path> jars = Files.list(home.resolve("lib"))) {
             return jars
-                    .filter(jar -> own || !jar.getFileName().toString().startsWith("arkeeper"))
+                    .filter(jar -> !jar.getFileName().toString().startsWith("arkeeper"))
                     .sorted()
                     .map(Path::toString)
                     .toList()

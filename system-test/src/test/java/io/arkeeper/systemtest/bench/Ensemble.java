@@ -3,19 +3,24 @@ package io.arkeeper.systemtest.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.systemtest.bench.LoadReport.Contender;
-import io.arkeeper.systemtest.bench.LoadReport.Kind;
 import io.arkeeper.systemtest.bench.Requests.Round;
+import io.arkeeper.testing.ClientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Three servers, members or plain ones, and the sessions that load them. */
 final class Ensemble implements AutoCloseable {
@@ -26,40 +31,33 @@ final class Ensemble implements AutoCloseable {
      * @param home the member's distribution
      * @param provider a directory with the jars of ZooKeeper's Prometheus provider
      * @param heap as {@code -Xmx} takes it
+     * @param tls for clients and between servers
+     * @param options for the JVM of members
      */
-    record Programs(Path home, Path provider, String heap) {}
+    record Setup(Path home, Path provider, String heap, boolean tls, List<String> options) {}
 
     private static final int SERVERS = 3;
-    private static final int SESSIONS = 20;
-    private static final int UNDER_WAY = 20; // of each session
-    private static final Duration SESSION = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Contender contender;
-    private final Programs programs;
+    private final Setup setup;
     private final Path directory;
     private final int subnet;
     private final Commands commands;
+    private final Members.Material certificates;
     private final List<Server> servers = new ArrayList<>();
     private final List<ZooKeeper> sessions = new ArrayList<>();
+    private Optional<Workload> prepared = Optional.empty();
 
-    /** Starts an ensemble, and opens sessions that are ready to send. */
-    Ensemble(Contender contender, Programs programs, Path work, int subnet) throws Exception {
+    /** Starts an ensemble, and waits until it serves. */
+    Ensemble(Contender contender, Setup setup, Path work, int subnet) throws IOException {
         this.contender = contender;
-        this.programs = programs;
+        this.setup = setup;
         this.directory = Files.createDirectories(work.resolve(contender.name()));
         this.subnet = subnet;
-        this.commands = new Commands(programs.home(), directory, SERVERS, programs.heap());
+        this.commands = new Commands(setup.home(), directory, SERVERS, setup.heap(), List.of("clientCnxns=1000"));
+        this.certificates = new Members.Material(subnet, directory);
         commands.wantServers(SERVERS);
         start();
-        for (int i = 0; i < SESSIONS; i++) {
-            sessions.add(connect(Commands.address(subnet, i % SERVERS) + ":2181"));
-        }
-        Requests.prepare(sessions);
-    }
-
-    static String load() {
-        return "%d sessions with %d requests of 1 KiB under way each".formatted(SESSIONS, UNDER_WAY);
     }
 
     private void start() throws IOException {
@@ -74,34 +72,49 @@ final class Ensemble implements AutoCloseable {
 
     private ProcessBuilder command(int ordinal) throws IOException {
         return switch (contender) {
-            case PLAIN -> commands.plain(subnet, ordinal);
-            case PROVIDER -> commands.withProvider(subnet, ordinal, programs.provider());
-            case ARKEEPER -> commands.member(subnet, ordinal);
+            case PLAIN ->
+                setup.tls() ? commands.withTls(subnet, ordinal, keysOf(ordinal)) : commands.plain(subnet, ordinal);
+            case PROVIDER -> commands.withProvider(subnet, ordinal, setup.provider());
+            case ARKEEPER ->
+                commands.member(
+                        subnet,
+                        ordinal,
+                        setup.tls() ? certificates.environment() : Map.of(),
+                        setup.options().toArray(String[]::new));
         };
     }
 
-    private ZooKeeper connect(String servers) throws IOException, InterruptedException {
-        CountDownLatch connected = new CountDownLatch(1);
-        ZooKeeper session = new ZooKeeper(servers, Math.toIntExact(SESSION.toMillis()), _ -> connected.countDown());
-        if (!connected.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-            throw new IOException("no session with " + contender);
-        }
-        return session;
+    private ClientFiles keysOf(int ordinal) throws IOException {
+        return ClientFiles.write(directory.resolve("keys" + ordinal), certificates.replace(), certificates.authority());
     }
 
     /** A session that can use any of the servers. */
     ZooKeeper connect() throws IOException, InterruptedException {
-        return connect(IntStream.range(0, SERVERS)
-                .mapToObj(ordinal -> Commands.address(subnet, ordinal) + ":2181")
-                .collect(Collectors.joining(",")));
+        return connect(IntStream.range(0, SERVERS));
+    }
+
+    private ZooKeeper connect(IntStream ordinals) throws IOException, InterruptedException {
+        int port = setup.tls() ? Members.SECURE_CLIENTS : Members.CLIENTS;
+        return Members.connect(
+                ordinals.mapToObj(ordinal -> Commands.address(subnet, ordinal) + ":" + port)
+                        .collect(Collectors.joining(",")),
+                setup.tls() ? certificates.clientConfig() : new ZKClientConfig());
     }
 
     Contender contender() {
         return contender;
     }
 
-    Round send(Kind kind, Duration time) throws IOException {
-        return Requests.send(sessions, kind.reads(), UNDER_WAY, time.toNanos(), this::processorSeconds);
+    Round send(Workload workload, Duration time) throws IOException, InterruptedException, KeeperException {
+        while (sessions.size() < workload.sessions()) {
+            sessions.add(connect(IntStream.of(sessions.size() % SERVERS)));
+        }
+        List<ZooKeeper> sending = sessions.subList(0, workload.sessions());
+        if (!prepared.equals(Optional.of(workload))) {
+            Requests.prepare(sending, workload);
+            prepared = Optional.of(workload);
+        }
+        return Requests.send(sending, workload, time.toNanos(), this::processorSeconds);
     }
 
     private double processorSeconds() {
@@ -134,13 +147,17 @@ final class Ensemble implements AutoCloseable {
         return Long.parseLong(total.split(" +")[2]);
     }
 
+    /** Also deletes the data, which are gigabytes. */
     @Override
-    public void close() throws Exception {
-        for (ZooKeeper session : sessions) {
-            session.close();
+    public void close() throws IOException, InterruptedException {
+        try (ExecutorService closing = Executors.newCachedThreadPool()) { // each session takes 0.1 s
+            closing.invokeAll(sessions.stream()
+                    .<Callable<Boolean>>map(session -> () -> session.close(1))
+                    .toList());
         }
         for (Server server : servers) {
             server.close();
         }
+        commands.deleteData();
     }
 }

@@ -18,7 +18,7 @@ import org.apache.zookeeper.ZooKeeper;
 
 /**
  * How long an ensemble of three has no leader when its leader is stopped or killed, and how long a client waits for a
- * write: members compared with plain {@code QuorumPeerMain} with the same jars, JVM and flags, in turns in the same
+ * write: members compared with plain {@code QuorumPeerMain} with the same jars, JVM and heap, in turns in the same
  * run.
  *
  * <p>The servers report this themselves: it is the time from the last {@code Mode: leader} of the old leader to the
@@ -30,7 +30,7 @@ public final class HandoverBench {
     private static final String HEAP = "256m";
     private static final Duration PAUSE = Duration.ofMillis(2); // of the client, which must not load the servers
     private static final Duration SESSION = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Path work;
     private final Commands commands;
@@ -115,7 +115,7 @@ public final class HandoverBench {
             int old = leader(Optional.empty()).orElseThrow();
             Handover handover;
             try (SteadyLoad load = new SteadyLoad(this::connect, PAUSE)) {
-                load.awaitWrites(PATIENCE);
+                load.awaitWrites(TIMEOUT);
                 handover = loseLeader(old, kill, load);
             }
             servers.get(old).process().waitFor();
@@ -138,7 +138,7 @@ public final class HandoverBench {
             } else {
                 leader.process().destroy();
             }
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            long deadline = System.nanoTime() + TIMEOUT.toNanos();
             Optional<Integer> next = Optional.empty();
             while (next.isEmpty()) {
                 if (System.nanoTime() > deadline) {
@@ -149,7 +149,7 @@ public final class HandoverBench {
             }
             Moment serves = Moment.now();
             watch.join();
-            load.awaitWrites(PATIENCE);
+            load.awaitWrites(TIMEOUT);
             SteadyLoad.Gap gap = load.stop().longestGap();
             return new Handover(
                     (serves.nanos() - last[0].nanos()) / 1e6,
@@ -172,7 +172,7 @@ public final class HandoverBench {
             CountDownLatch connected = new CountDownLatch(1);
             ZooKeeper client =
                     new ZooKeeper(addresses, Math.toIntExact(SESSION.toMillis()), event -> connected.countDown());
-            if (!connected.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!connected.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 client.close();
                 throw new IOException("no session with any server");
             }

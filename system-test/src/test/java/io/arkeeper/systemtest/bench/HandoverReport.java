@@ -20,7 +20,7 @@ record HandoverReport(String zooKeeper, List<Event> events) {
     /** For docs/measurements.md. */
     String text() {
         return """
-                Three servers of plain ZooKeeper %s and three members, with the same jars, JVM and flags, lose their leader %d times each in
+                Three servers of plain ZooKeeper %s and three members, with the same jars, JVM and heap, lose their leader %d times each in
                 the same run, while one client writes. Milliseconds: median, and worst in brackets. The client waits up to a second
                 before it connects again.
 

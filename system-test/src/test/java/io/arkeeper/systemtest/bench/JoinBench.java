@@ -10,14 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
@@ -25,7 +23,7 @@ import org.apache.zookeeper.ZooKeeper;
 
 /**
  * How long two members take to join an ensemble of three with a given number of znodes of 1 KiB, and how much memory
- * that needs, while a client writes. As in the image, members start with an AOT cache, which is recorded first.
+ * that needs, while a client writes.
  */
 public final class JoinBench {
 
@@ -34,15 +32,13 @@ public final class JoinBench {
     private static final int SUBNET = 215;
     private static final int SMALL = 200_000; // znodes; up to this number, a heap of 1 GiB is enough
     private static final Duration SESSION = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final Path work;
-    private final Path cache;
     private final Commands commands;
 
-    private JoinBench(Path home, Path work, Path cache, Size size) {
+    private JoinBench(Path home, Path work, Size size) {
         this.work = work;
-        this.cache = cache;
         this.commands = new Commands(home, work, TO, size.heap(), List.of("initTicks=" + size.initTicks()));
     }
 
@@ -69,40 +65,13 @@ public final class JoinBench {
         Path home = Path.of(arguments[0]);
         Path work = Path.of(arguments[1]);
         List<Size> sizes = Arrays.stream(arguments).skip(3).map(Size::of).toList();
-        Path cache = work.resolve("member.aot");
-        new JoinBench(home, work.resolve("learn"), cache, sizes.getFirst()).learn();
         List<JoinReport.Size> found = new ArrayList<>();
         for (Size size : sizes) {
-            Path members = work.resolve("join");
-            found.add(new JoinBench(home, members, cache, size).run(size));
-            delete(members); // a million znodes are gigabytes
+            JoinBench bench = new JoinBench(home, work.resolve("join"), size);
+            found.add(bench.run(size));
+            bench.commands.deleteData(); // a million znodes are gigabytes
         }
         Files.writeString(Path.of(arguments[2]), new JoinReport(found).text());
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
-    }
-
-    /** Records the cache with a follower, which becomes the leader when the leader stops. */
-    private void learn() throws Exception {
-        List<Server> servers = startAll(ordinal -> ordinal == 1 ? "-XX:AOTCacheOutput=" + cache : "-XX:AOTMode=off");
-        try {
-            fill(FROM);
-            servers.getLast().close();
-            fill(0);
-            Process learning = servers.get(1).process();
-            learning.destroy();
-            if (!learning.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException("a member that has learned does not end");
-            }
-        } finally {
-            close(servers);
-        }
     }
 
     private static void fill(int znodes) throws Exception {
@@ -111,11 +80,11 @@ public final class JoinBench {
         }
     }
 
-    private List<Server> startAll(IntFunction<String> option) throws IOException {
+    private List<Server> startAll() throws IOException {
         commands.wantServers(FROM);
         List<Server> servers = new ArrayList<>();
         for (int ordinal = 0; ordinal < FROM; ordinal++) {
-            servers.add(start(ordinal, option.apply(ordinal)));
+            servers.add(start(ordinal));
         }
         for (Server server : servers) {
             server.millisUntilServing();
@@ -130,15 +99,14 @@ public final class JoinBench {
     }
 
     private JoinReport.Size run(Size size) throws Exception {
-        String learned = "-XX:AOTCache=" + cache;
-        List<Server> servers = startAll(ordinal -> learned);
+        List<Server> servers = startAll();
         try {
             fill(size.znodes());
             try (SteadyLoad load = new SteadyLoad(JoinBench::connect, Duration.ZERO);
                     MemoryWatch leader = MemoryWatch.of(leader(servers))) {
                 commands.wantServers(TO);
                 for (int ordinal = FROM; ordinal < TO; ordinal++) {
-                    servers.add(start(ordinal, learned));
+                    servers.add(start(ordinal));
                 }
                 List<Joined> joined = joined(servers.subList(FROM, TO));
                 JoinReport.Size found = new JoinReport.Size(
@@ -164,7 +132,7 @@ public final class JoinBench {
                 MemoryWatch last = MemoryWatch.of(servers.getLast())) {
             List<Future<Double>> serving = new ArrayList<>();
             for (Server server : servers) {
-                serving.add(waiting.submit(() -> server.millisUntilServing(PATIENCE)));
+                serving.add(waiting.submit(() -> server.millisUntilServing(TIMEOUT)));
             }
             double[] voting = untilVoting(servers);
             List<MemoryWatch> memory = List.of(first, last);
@@ -180,9 +148,9 @@ public final class JoinBench {
         }
     }
 
-    private Server start(int ordinal, String option) throws IOException {
+    private Server start(int ordinal) throws IOException {
         return Server.start(
-                commands.member(SUBNET, ordinal, option),
+                commands.member(SUBNET, ordinal),
                 Commands.address(SUBNET, ordinal),
                 work.resolve("member-%d.log".formatted(ordinal)));
     }
@@ -195,7 +163,7 @@ public final class JoinBench {
                         .toList());
         CountDownLatch connected = new CountDownLatch(1);
         ZooKeeper client = new ZooKeeper(servers, Math.toIntExact(SESSION.toMillis()), event -> connected.countDown());
-        if (!connected.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!connected.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             client.close();
             throw new IOException("no session with any of the members");
         }
@@ -215,7 +183,7 @@ public final class JoinBench {
     /** Milliseconds from the start of each until it is a voter in the committed configuration. */
     private static double[] untilVoting(List<Server> joined) throws Exception {
         double[] voting = new double[joined.size()];
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         try (ZooKeeper client = connect()) {
             while (Arrays.stream(voting).anyMatch(time -> time == 0)) {
                 String config = config(client);

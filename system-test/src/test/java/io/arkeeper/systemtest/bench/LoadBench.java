@@ -1,15 +1,13 @@
 package io.arkeeper.systemtest.bench;
 
-import io.arkeeper.systemtest.bench.Ensemble.Programs;
+import io.arkeeper.systemtest.bench.Ensemble.Setup;
 import io.arkeeper.systemtest.bench.LoadReport.Contender;
-import io.arkeeper.systemtest.bench.LoadReport.Kind;
 import io.arkeeper.systemtest.bench.Requests.Round;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,19 +16,22 @@ import org.apache.zookeeper.ZooKeeper;
 
 /**
  * The throughput of three servers, also right after their start, their memory, and how long clients wait while all
- * servers restart: members compared with plain {@code QuorumPeerMain} with the same jars, JVM and flags, in turns in
+ * servers restart: members compared with plain {@code QuorumPeerMain} with the same jars, JVM and heap, in turns in
  * the same run.
  */
 public final class LoadBench {
 
     private static final List<Contender> PLAIN_AND_OWN = List.of(Contender.PLAIN, Contender.ARKEEPER);
     private static final int SUBNET = 215; // and the next ones
-    private static final int ZNODES = 250_000;
+    private static final int ZNODES = 1_000_000;
+    private static final String HEAP = "512m";
+    private static final List<Workload> VARIATIONS =
+            List.of(Workload.SMALL, Workload.FEW, Workload.LISTS, Workload.MANY, Workload.LARGE);
     private static final Duration WARM_UP = Duration.ofSeconds(20);
-    private static final Duration TURN = Duration.ofSeconds(3);
+    private static final Duration TURN = Duration.ofSeconds(1);
     private static final Duration FIRST = Duration.ofSeconds(30);
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(5);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path home;
     private final Path provider;
@@ -56,24 +57,30 @@ public final class LoadBench {
     }
 
     private LoadReport run() throws Exception {
-        Map<Kind, Map<Contender, List<Round>>> rounds = new EnumMap<>(Kind.class);
-        Map<Contender, List<Double>> away;
-        long started = System.nanoTime();
+        Map<String, Map<Contender, List<Round>>> rounds = new LinkedHashMap<>();
         double ownShare;
-        try (Ensemble plain = start(Contender.PLAIN, "512m");
-                Ensemble provided = start(Contender.PROVIDER, "512m");
-                Ensemble members = start(Contender.ARKEEPER, "512m")) {
-            for (Kind kind : Kind.values()) {
-                rounds.put(kind, compare(kind, List.of(plain, provided, members)));
+        try (Ensemble plain = start(Contender.PLAIN, HEAP, false);
+                Ensemble members = start(Contender.ARKEEPER, HEAP, false)) {
+            try (Ensemble provided = start(Contender.PROVIDER, HEAP, false)) {
+                List<Ensemble> all = warm(plain, provided, members);
+                long started = System.nanoTime();
+                long ownBefore = ownProcessorNanos();
+                for (Workload workload : List.of(Workload.WRITES, Workload.READS, Workload.MIX)) {
+                    rounds.put(workload.name(), compare(workload, all));
+                }
+                double processors = Runtime.getRuntime().availableProcessors();
+                ownShare = (ownProcessorNanos() - ownBefore) / processors / (System.nanoTime() - started);
             }
-            ownShare = ownProcessorSeconds()
-                    * 1e9
-                    / (System.nanoTime() - started)
-                    / Runtime.getRuntime().availableProcessors();
-            away = stopAll(List.of(plain, members));
+            for (Workload workload : VARIATIONS) {
+                rounds.put(workload.name(), compare(workload, List.of(plain, members)));
+            }
+        }
+        try (Ensemble plain = start(Contender.PLAIN, HEAP, true);
+                Ensemble members = start(Contender.ARKEEPER, HEAP, true)) {
+            rounds.put("mix, TLS everywhere", compare(Workload.MIX, warm(plain, members)));
         }
         return new LoadReport(
-                Version.getVersion(), providerVersion(), TURN, ownShare, rounds, firstSeconds(), away, znodes());
+                Version.getVersion(), providerVersion(), TURN, ownShare, rounds, firstSeconds(), stopAll(), znodes());
     }
 
     private String providerVersion() throws IOException {
@@ -87,68 +94,60 @@ public final class LoadBench {
         }
     }
 
-    private Ensemble start(Contender contender, String heap) throws Exception {
+    private Ensemble start(Contender contender, String heap, boolean tls) throws IOException {
         Path directory = work.resolve("ensemble" + ensembles);
-        return new Ensemble(contender, new Programs(home, provider, heap), directory, SUBNET + ensembles++);
+        return new Ensemble(
+                contender, new Setup(home, provider, heap, tls, List.of()), directory, SUBNET + ensembles++);
     }
 
-    private static double ownProcessorSeconds() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
+    private static long ownProcessorNanos() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }
 
-    private Map<Contender, List<Round>> compare(Kind kind, List<Ensemble> all) throws Exception {
+    private static List<Ensemble> warm(Ensemble... all) throws Exception {
         for (Ensemble ensemble : all) {
-            ensemble.send(kind, WARM_UP);
+            ensemble.send(Workload.MIX, WARM_UP);
         }
-        return inTurns(turns, all, Ensemble::contender, ensemble -> ensemble.send(kind, TURN));
+        return List.of(all);
     }
 
-    /** Each turn starts with another ensemble, so that none always follows the same one. */
-    private static <T, F> Map<Contender, List<F>> inTurns(
-            int turns, List<T> all, Named<T> named, Measurement<T, F> measurement) throws Exception {
-        Map<Contender, List<F>> found = new EnumMap<>(Contender.class);
-        for (int turn = 0; turn < turns; turn++) {
-            for (int i = 0; i < all.size(); i++) {
-                T next = all.get((turn + i) % all.size());
-                found.computeIfAbsent(named.of(next), _ -> new ArrayList<>()).add(measurement.of(next));
-            }
+    private Map<Contender, List<Round>> compare(Workload workload, List<Ensemble> all) throws Exception {
+        for (Ensemble ensemble : all) {
+            ensemble.send(workload, TURN.multipliedBy(2)); // other requests need other compiled code
         }
-        return found;
-    }
-
-    private interface Named<T> {
-        Contender of(T measured);
-    }
-
-    private interface Measurement<T, F> {
-        F of(T measured) throws Exception;
+        return Turns.take(turns, all, Ensemble::contender, ensemble -> ensemble.send(workload, TURN));
     }
 
     /** Requests a second, from the moment when a new ensemble serves. */
     private Map<Contender, List<Double>> firstSeconds() throws Exception {
-        return inTurns(Math.ceilDiv(turns, 5), PLAIN_AND_OWN, contender -> contender, contender -> {
-            try (Ensemble ensemble = start(contender, "512m")) {
-                return ensemble.send(Kind.MIX, FIRST).perSecond();
+        return Turns.take(Math.ceilDiv(turns, 10), PLAIN_AND_OWN, contender -> contender, contender -> {
+            try (Ensemble ensemble = start(contender, HEAP, false)) {
+                return ensemble.send(Workload.MIX, FIRST).perSecond();
             }
         });
     }
 
     /** Milliseconds between two acknowledged writes of one client, while all servers stop and start. */
-    private Map<Contender, List<Double>> stopAll(List<Ensemble> all) throws Exception {
-        return inTurns(Math.ceilDiv(turns, 2), all, Ensemble::contender, ensemble -> {
-            try (SteadyLoad client = new SteadyLoad(ensemble::connect, BETWEEN_WRITES)) {
-                client.awaitWrites(PATIENCE);
-                ensemble.restart();
-                client.awaitWrites(PATIENCE);
-                return client.stop().longestGap().millis();
-            }
-        });
+    private Map<Contender, List<Double>> stopAll() throws Exception {
+        try (Ensemble plain = start(Contender.PLAIN, HEAP, false);
+                Ensemble members = start(Contender.ARKEEPER, HEAP, false)) {
+            return Turns.take(turns, List.of(plain, members), Ensemble::contender, LoadBench::stopAll);
+        }
+    }
+
+    private static double stopAll(Ensemble ensemble) throws Exception {
+        try (SteadyLoad client = new SteadyLoad(ensemble::connect, BETWEEN_WRITES)) {
+            client.awaitWrites(TIMEOUT);
+            ensemble.restart();
+            client.awaitWrites(TIMEOUT);
+            return client.stop().longestGap().millis();
+        }
     }
 
     /** Bytes of heap for each znode. */
     private Map<Contender, List<Double>> znodes() throws Exception {
-        return inTurns(1, PLAIN_AND_OWN, contender -> contender, contender -> {
-            try (Ensemble ensemble = start(contender, "2g");
+        return Turns.take(1, PLAIN_AND_OWN, contender -> contender, contender -> {
+            try (Ensemble ensemble = start(contender, "3g", false);
                     ZooKeeper client = ensemble.connect()) {
                 long before = ensemble.heapBytes();
                 new Znodes(client).create(ZNODES);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param provider the version of ZooKeeper's Prometheus provider
  * @param ownShare of the machine's processors that the load generator took
  * @param first requests a second from the moment when a new ensemble serves
- * @param away milliseconds without an acknowledged write while all servers stop and start
+ * @param restart milliseconds without an acknowledged write while all servers stop and start
  * @param znode bytes of heap for each znode of 1 KiB
  */
 record LoadReport(
@@ -22,9 +22,9 @@ record LoadReport(
         String provider,
         Duration turn,
         double ownShare,
-        Map<Kind, Map<Contender, List<Round>>> rounds,
+        Map<String, Map<Contender, List<Round>>> rounds,
         Map<Contender, List<Double>> first,
-        Map<Contender, List<Double>> away,
+        Map<Contender, List<Double>> restart,
         Map<Contender, List<Double>> znode) {
 
     /** The servers that are compared. */
@@ -34,33 +34,13 @@ record LoadReport(
         ARKEEPER
     }
 
-    /** The requests that the sessions send. */
-    enum Kind {
-        WRITES("writes", 0),
-        READS("reads", 1),
-        MIX("requests with 70 % reads", 0.7);
-
-        private final String words;
-        private final double reads;
-
-        Kind(String words, double reads) {
-            this.words = words;
-            this.reads = reads;
-        }
-
-        /** The share of requests that read. */
-        double reads() {
-            return reads;
-        }
-    }
-
     /** For docs/measurements.md. */
     String text() {
         return """
-                Three servers each, with the same jars, JVM and flags: plain ZooKeeper %s without metrics, the same with ZooKeeper's
-                Prometheus provider %s, and members without the AOT cache that the image has. %s; medians of %d turns of %d s in the same run.
-                %s. The load generator took %.0f %% of the processors. With up to four processors, a member answers all reads on one
-                thread.
+                Three servers each, with the same jars, JVM, collector and heap: plain ZooKeeper %s without metrics, the same with
+                ZooKeeper's Prometheus provider %s, and members with the flags and the AOT cache of the image. Requests a second, by
+                default from 20 sessions with 20 requests of 1 KiB under way each; medians of %d turns of %d s in the same run.
+                %s. The load generator took %.0f %% of the processors.
 
                 | | plain ZooKeeper | with its provider | Arkeeper | ratio to plain | ratio to provider |
                 |---|---|---|---|---|---|
@@ -69,31 +49,28 @@ record LoadReport(
                 """.formatted(
                         zooKeeper,
                         provider,
-                        Ensemble.load(),
-                        rounds.get(Kind.WRITES).get(Contender.PLAIN).size(),
+                        rounds.get(Workload.WRITES.name()).get(Contender.PLAIN).size(),
                         turn.toSeconds(),
                         Round.KEY,
                         100 * ownShare,
-                        Stream.of(Kind.values()).map(this::row).collect(Collectors.joining("\n")),
+                        rounds.keySet().stream().map(this::row).collect(Collectors.joining("\n")),
                         String.join(
                                 "\n",
-                                row("the same in the first 30 s of a new ensemble", first),
-                                row("longest time between two writes while all servers restart, ms", away),
-                                row("heap for each znode of 1 KiB, bytes", znode)));
+                                row("mix, the first 30 s of a new ensemble", first),
+                                row("longest time between two writes while all servers restart, ms", restart),
+                                row("heap for each of a million znodes of 1 KiB, bytes", znode)));
     }
 
-    private String row(Kind kind) {
-        Map<Contender, List<Round>> found = rounds.get(kind);
+    private String row(String workload) {
+        Map<Contender, List<Round>> found = rounds.get(workload);
         double own = Round.perSecond(found.get(Contender.ARKEEPER));
-        return String.format(
-                Locale.ROOT,
-                "| %s a second | %s | %s | %s | %.2f | %.2f |",
-                kind.words,
-                Round.cell(found.get(Contender.PLAIN)),
-                Round.cell(found.get(Contender.PROVIDER)),
-                Round.cell(found.get(Contender.ARKEEPER)),
-                own / Round.perSecond(found.get(Contender.PLAIN)),
-                own / Round.perSecond(found.get(Contender.PROVIDER)));
+        Stream<String> cells = Stream.of(Contender.values())
+                .map(contender -> found.containsKey(contender) ? Round.cell(found.get(contender)) : "-");
+        Stream<String> ratios = Stream.of(Contender.PLAIN, Contender.PROVIDER)
+                .map(peer -> found.containsKey(peer)
+                        ? String.format(Locale.ROOT, "%.2f", own / Round.perSecond(found.get(peer)))
+                        : "-");
+        return Stream.concat(cells, ratios).collect(Collectors.joining(" | ", "| " + workload + " | ", " |"));
     }
 
     private static String row(String what, Map<Contender, List<Double>> figures) {

@@ -3,7 +3,6 @@ package io.arkeeper.systemtest.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.systemtest.bench.LoadReport.Contender;
-import io.arkeeper.systemtest.bench.LoadReport.Kind;
 import io.arkeeper.systemtest.bench.Requests.Round;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +23,11 @@ final class LoadReportTest {
                         "3.9.4",
                         Duration.ofSeconds(3),
                         0.254,
-                        Map.of(Kind.WRITES, rounds, Kind.READS, rounds, Kind.MIX, rounds),
+                        Map.of(
+                                "writes",
+                                rounds,
+                                "TLS",
+                                Map.of(Contender.PLAIN, List.of(round(10)), Contender.ARKEEPER, List.of(round(20)))),
                         Map.of(Contender.PLAIN, List.of(100.0, 900.0, 200.0), Contender.ARKEEPER, List.of(300.0)),
                         Map.of(Contender.PLAIN, List.of(4000.0), Contender.ARKEEPER, List.of(3000.0, 2000.0)),
                         Map.of(Contender.PLAIN, List.of(1500.0), Contender.ARKEEPER, List.of(1200.0)))
@@ -33,7 +36,8 @@ final class LoadReportTest {
         assertThat(report)
                 .contains("20 sessions with 20 requests of 1 KiB under way each; medians of 3 turns of 3 s")
                 .contains("The load generator took 25 % of the processors.")
-                .contains("| writes a second | 2000 (5, 0.100) | 1000 (5, 0.100) | 3000 (5, 0.100) | 1.50 | 3.00 |\n")
+                .contains("| TLS | 10 (5, 0.100) | - | 20 (5, 0.100) | 2.00 | - |\n")
+                .contains("| writes | 2000 (5, 0.100) | 1000 (5, 0.100) | 3000 (5, 0.100) | 1.50 | 3.00 |\n")
                 .contains("a new ensemble (measured once) | 200 | - | 300 | 1.50 | - |\n")
                 .contains("all servers restart, ms (median of 2) | 4000 | - | 3000 | 0.75 | - |\n")
                 .contains("bytes (measured once) | 1500 | - | 1200 | 0.80 | - |\n");

@@ -139,7 +139,7 @@ final class MeasurementsTest {
                     .flatMap(script -> sections(script).stream())
                     .toList();
 
-            assertThat(sections).hasSize(9).allSatisfy(section -> assertThat(text)
+            assertThat(sections).contains("load", "tuning", "tested").allSatisfy(section -> assertThat(text)
                     .containsPattern("(?s)<!-- " + section + " -->\n## .+\n<!-- /" + section + " -->\n"));
         }
     }

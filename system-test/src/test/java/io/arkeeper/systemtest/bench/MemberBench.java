@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One member compared with plain {@code QuorumPeerMain} with the same jars, JVM and flags, in turns in the same run:
+ * One member compared with plain {@code QuorumPeerMain} with the same jars, JVM and heap, in turns in the same run:
  * time from process start to serving, and idle resident memory.
  *
  * <p>The peer is a quorum of one as well, because a single standalone server cannot grow.

@@ -28,7 +28,7 @@ final class Members implements AutoCloseable {
     private static final int SERVERS = 3;
     private static final String HEAP = "256m";
     private static final Duration SESSION = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** The certificates of the members and of clients. */
     static final class Material {
@@ -58,7 +58,13 @@ final class Members implements AutoCloseable {
             return issued;
         }
 
-        private Map<String, String> environment() {
+        ZKClientConfig clientConfig() {
+            ZKClientConfig config = new ZKClientConfig();
+            client.properties().forEach(config::setProperty);
+            return config;
+        }
+
+        Map<String, String> environment() {
             return Map.of(
                     "ARKEEPER_TLS",
                     secret.directory().toString(),
@@ -90,7 +96,7 @@ final class Members implements AutoCloseable {
     /** Starts members with TLS, and waits until they require it. */
     static Members withTls(Path home, Path work, Material material) throws IOException {
         Members members = start(home, work, material.subnet, material.environment());
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (members.sum("arkeeper_tls_required") < SERVERS) {
             if (System.nanoTime() > deadline) {
                 throw new IOException("members do not come to require TLS");
@@ -129,7 +135,7 @@ final class Members implements AutoCloseable {
                 .filter(server -> server.srvr().contains("Mode: leader"))
                 .map(Server::address)
                 .findFirst()
-                .orElseThrow(() -> new IOException("nobody leads"));
+                .orElseThrow(() -> new IOException("no member leads"));
     }
 
     double sum(String metric) {
@@ -150,16 +156,14 @@ final class Members implements AutoCloseable {
 
     /** A session with one of them, with TLS. */
     ZooKeeper connect(int ordinal, Material material) throws IOException, InterruptedException {
-        ZKClientConfig config = new ZKClientConfig();
-        material.client.properties().forEach(config::setProperty);
-        return connect(Commands.address(subnet, ordinal) + ":" + SECURE_CLIENTS, config);
+        return connect(Commands.address(subnet, ordinal) + ":" + SECURE_CLIENTS, material.clientConfig());
     }
 
-    private static ZooKeeper connect(String server, ZKClientConfig config) throws IOException, InterruptedException {
+    static ZooKeeper connect(String server, ZKClientConfig config) throws IOException, InterruptedException {
         CountDownLatch connected = new CountDownLatch(1);
         ZooKeeper client =
                 new ZooKeeper(server, Math.toIntExact(SESSION.toMillis()), event -> connected.countDown(), config);
-        if (!connected.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!connected.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new IOException("no session with " + server);
         }
         return client;

@@ -16,10 +16,10 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Sends many requests of 1 KiB in parallel from several sessions. Each response starts the next request. */
+/** Sends many requests in parallel from several sessions. Each response starts the next request. */
 final class Requests {
 
-    private static final byte[] DATA = new byte[1024];
+    private static final String PARENT = "/listed";
 
     /**
      * The results of one round: requests per second, the 99th percentile, and the servers' processor time for each
@@ -45,22 +45,34 @@ final class Requests {
         }
     }
 
-    private final double reads;
+    private final Workload workload;
+    private final byte[] data;
     private final ConcurrentLinkedQueue<Long> nanos = new ConcurrentLinkedQueue<>();
     private final AtomicInteger underWay = new AtomicInteger();
     private final ConcurrentLinkedQueue<Code> failures = new ConcurrentLinkedQueue<>();
     private volatile boolean stopped;
 
-    private Requests(double reads) {
-        this.reads = reads;
+    private Requests(Workload workload) {
+        this.workload = workload;
+        this.data = new byte[workload.bytes()];
     }
 
-    /** Makes the znodes that {@link #send} writes and reads, one for each session. */
-    static void prepare(List<ZooKeeper> sessions) throws InterruptedException, KeeperException {
+    /** Makes the znodes that {@link #send} writes and reads: one for each session, and the children to list. */
+    static void prepare(List<ZooKeeper> sessions, Workload workload) throws InterruptedException, KeeperException {
+        put(sessions.getFirst(), PARENT, 0);
+        for (int i = 0; i < workload.children(); i++) {
+            put(sessions.getFirst(), "%s/lock-%010d".formatted(PARENT, i), 0);
+        }
         for (int i = 0; i < sessions.size(); i++) {
-            if (sessions.get(i).exists(path(i), false) == null) {
-                sessions.get(i).create(path(i), DATA, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            }
+            put(sessions.get(i), path(i), workload.bytes());
+        }
+    }
+
+    private static void put(ZooKeeper session, String path, int bytes) throws InterruptedException, KeeperException {
+        try {
+            session.create(path, new byte[bytes], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        } catch (KeeperException.NodeExistsException e) {
+            session.setData(path, new byte[bytes], -1);
         }
     }
 
@@ -71,18 +83,15 @@ final class Requests {
     /**
      * Sends requests for some time.
      *
-     * @param reads the share of them that read, from 0 to 1
-     * @param underWay parallel requests of each session
      * @param processorSeconds what the servers have used so far
      */
-    static Round send(
-            List<ZooKeeper> sessions, double reads, int underWay, long roundNanos, DoubleSupplier processorSeconds)
+    static Round send(List<ZooKeeper> sessions, Workload workload, long roundNanos, DoubleSupplier processorSeconds)
             throws IOException {
-        Requests requests = new Requests(reads);
+        Requests requests = new Requests(workload);
         double processorsBefore = processorSeconds.getAsDouble();
         long start = System.nanoTime();
         for (int i = 0; i < sessions.size(); i++) {
-            for (int j = 0; j < underWay; j++) {
+            for (int j = 0; j < workload.underWay(); j++) {
                 requests.next(sessions.get(i), path(i));
             }
         }
@@ -96,10 +105,12 @@ final class Requests {
     private void next(ZooKeeper session, String path) {
         long start = System.nanoTime();
         underWay.incrementAndGet();
-        if (ThreadLocalRandom.current().nextDouble() < reads) {
-            session.getData(path, false, (code, _, _, _, _) -> answered(session, path, code, start), null);
+        if (ThreadLocalRandom.current().nextDouble() >= workload.reads()) {
+            session.setData(path, data, -1, (code, _, _, _) -> answered(session, path, code, start), null);
+        } else if (workload.children() > 0) {
+            session.getChildren(PARENT, false, (code, _, _, _, _) -> answered(session, path, code, start), null);
         } else {
-            session.setData(path, DATA, -1, (code, _, _, _) -> answered(session, path, code, start), null);
+            session.getData(path, false, (code, _, _, _, _) -> answered(session, path, code, start), null);
         }
     }
 

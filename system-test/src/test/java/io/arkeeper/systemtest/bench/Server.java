@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 record Server(Process process, String address, long startedNanos) implements AutoCloseable {
 
     private static final int CLIENT_PORT = 2181;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     static Server start(ProcessBuilder command, String address, Path log) throws IOException {
@@ -26,11 +26,11 @@ record Server(Process process, String address, long startedNanos) implements Aut
 
     /** Milliseconds from the process' start until it reports that it serves. */
     double millisUntilServing() throws IOException {
-        return millisUntilServing(PATIENCE);
+        return millisUntilServing(TIMEOUT);
     }
 
-    double millisUntilServing(Duration patience) throws IOException {
-        long deadline = System.nanoTime() + patience.toNanos();
+    double millisUntilServing(Duration timeout) throws IOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() < deadline) {
             if (srvr().contains("Mode:")) {
                 return (System.nanoTime() - startedNanos) / 1e6;

@@ -44,11 +44,11 @@ final class SteadyLoad implements AutoCloseable {
     /**
      * The results of the writes.
      *
-     * @param mended the acknowledged ones that were repeated after a lost connection
+     * @param repeated the acknowledged ones that were repeated after a lost connection
      * @param failed by reason
      * @param longestGap between two acknowledged ones
      */
-    record Outcome(int acknowledged, int mended, Map<Code, Integer> failed, Gap longestGap) {
+    record Outcome(int acknowledged, int repeated, Map<Code, Integer> failed, Gap longestGap) {
 
         /** {@code 0}, or {@code 3 (SESSIONEXPIRED 1, NOAUTH 2)}. */
         String failures() {
@@ -72,7 +72,7 @@ final class SteadyLoad implements AutoCloseable {
     private ZooKeeper client;
     private volatile boolean stopped;
     private final AtomicInteger acknowledged = new AtomicInteger();
-    private int mended; // this and the next fields belong to the thread until it ends
+    private int repeated; // this and the next fields belong to the thread until it ends
     private final Map<Code, Integer> failed = new EnumMap<>(Code.class);
     private Gap longestGap = new Gap(0, 0);
 
@@ -115,7 +115,7 @@ final class SteadyLoad implements AutoCloseable {
                 client.setData(NODE, KIBIBYTE, -1);
                 acknowledged.incrementAndGet();
                 if (lostConnection) {
-                    mended++;
+                    repeated++;
                 }
                 return true;
             } catch (KeeperException.ConnectionLossException e) {
@@ -146,9 +146,9 @@ final class SteadyLoad implements AutoCloseable {
     }
 
     /** Waits until some more writes are acknowledged. */
-    void awaitWrites(Duration patience) throws IOException {
+    void awaitWrites(Duration timeout) throws IOException {
         int enough = acknowledged.get() + SOME;
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (acknowledged.get() < enough) {
             if (System.nanoTime() > deadline) {
                 throw new IOException("writes are not acknowledged any more");
@@ -161,7 +161,7 @@ final class SteadyLoad implements AutoCloseable {
     Outcome stop() throws InterruptedException {
         stopped = true;
         thread.join(RETRIES.toMillis() + TimeUnit.SECONDS.toMillis(30));
-        return new Outcome(acknowledged.get(), mended, new EnumMap<>(failed), longestGap);
+        return new Outcome(acknowledged.get(), repeated, new EnumMap<>(failed), longestGap);
     }
 
     @Override

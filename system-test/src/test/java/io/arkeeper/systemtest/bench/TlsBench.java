@@ -95,8 +95,8 @@ public final class TlsBench {
                     |---|---|---|---|
                     """, CLIENTS, IN_FLIGHT, ROUNDS, TimeUnit.NANOSECONDS.toSeconds(ROUND_NANOS), Round.KEY);
             for (boolean writes : new boolean[] {true, false}) {
-                Requests.prepare(plainClients);
-                Requests.prepare(tlsClients);
+                Requests.prepare(plainClients, Workload.WRITES);
+                Requests.prepare(tlsClients, Workload.WRITES);
                 measure(plain, plainClients, writes); // warms up
                 measure(tls, tlsClients, writes);
                 List<Round> inPlaintext = new ArrayList<>();
@@ -128,7 +128,8 @@ public final class TlsBench {
     }
 
     private static Round measure(Members members, List<ZooKeeper> clients, boolean writes) throws IOException {
-        return Requests.send(clients, writes ? 0 : 1, IN_FLIGHT, ROUND_NANOS, members::processorSeconds);
+        Workload workload = (writes ? Workload.WRITES : Workload.READS).from(clients.size(), IN_FLIGHT);
+        return Requests.send(clients, workload, ROUND_NANOS, members::processorSeconds);
     }
 
     private String handshakes(Members tls, Target target, String question, String answer) throws Exception {

@@ -1,0 +1,30 @@
+package io.arkeeper.systemtest.bench;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Measures several candidates in turns, so that the machine's noise affects all alike. */
+final class Turns {
+
+    private Turns() {}
+
+    interface Measurement<T, F> {
+        F of(T candidate) throws Exception;
+    }
+
+    /** Each turn starts with another candidate, so that none always follows the same one. */
+    static <T, K, F> Map<K, List<F>> take(int turns, List<T> all, Function<T, K> key, Measurement<T, F> measurement)
+            throws Exception {
+        Map<K, List<F>> found = new LinkedHashMap<>();
+        for (int turn = 0; turn < turns; turn++) {
+            for (int i = 0; i < all.size(); i++) {
+                T next = all.get((turn + i) % all.size());
+                found.computeIfAbsent(key.apply(next), _ -> new ArrayList<>()).add(measurement.of(next));
+            }
+        }
+        return found;
+    }
+}

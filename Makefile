@@ -3,9 +3,10 @@
 SHELL := /bin/bash
 # the JDK is found the way ./arkeeper finds it, because `java` may be an older one
 MVN := source scripts/jdk && find_jdk && mvn -B -ntp
+verify = $(MVN) verify '-Dgroups=$(1)' $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-parallel test-arm64 test-cluster format generate bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-tls bench-bundle soak clean
+.PHONY: help build test test-long test-arm64 test-cluster format generate bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-tls bench-bundle soak clean
 
 help: ## Show this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9-]+):.*## (.*)/  make \1\t\2/' | expand -t 23
@@ -13,11 +14,11 @@ help: ## Show this list
 build: ## Compile and package all modules, without tests
 	@$(MVN) -q -DskipTests package
 
-test: ## Check formatting and run every test that needs no cluster; prints the slowest
-	@$(MVN) verify; code=$$?; scripts/slowest-tests; exit $$code
+test: ## Check formatting and run the tests for every commit, as root side by side; prints the slowest
+	@$(call verify,!long)
 
-test-parallel: ## The same, with test classes side by side; needs root
-	@$(MVN) verify $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
+test-long: ## Run the tests that are too slow for every commit
+	@$(call verify,long)
 
 format: ## Format all sources
 	@$(MVN) -q spotless:apply

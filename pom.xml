@@ -32,7 +32,12 @@
         <maven.compiler.release>25</maven.compiler.release>
         <!-- Formats and checks run with `make test` and `make format`; the launcher's build skips them. -->
         <checks.skip>false</checks.skip>
-        <!-- How many processes run integration tests, and their `java`; `scripts/side-by-side` sets both. -->
+        <!-- The tags of the tests to run: `make test` leaves out "long", `make test-long` runs only these. -->
+        <groups>any() | none()</groups>
+        <!-- Test processes end before the optimising compiler pays off, unless they hash real images. -->
+        <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+        <test.flags>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC</test.flags>
+        <!-- How many processes run tests, and their `java`; `scripts/side-by-side` sets both. -->
         <test.processes>1</test.processes>
         <test.java/>
 
@@ -332,8 +337,10 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>--enable-native-access=ALL-UNNAMED -Xshare:auto</argLine>
+                        <argLine>${test.flags} ${test.compiler}</argLine>
                         <trimStackTrace>false</trimStackTrace>
+                        <forkCount>${test.processes}</forkCount>
+                        <jvm>${test.java}</jvm>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -341,7 +348,7 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>--enable-native-access=ALL-UNNAMED -Xshare:auto</argLine>
+                        <argLine>${test.flags} ${test.compiler}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <includes>
@@ -356,7 +363,8 @@
                                 <goal>integration-test</goal>
                             </goals>
                             <configuration>
-                                <groups>internet</groups>
+                                <groups>(${groups}) &amp; internet</groups>
+                                <argLine>${test.flags}</argLine>
                             </configuration>
                         </execution>
                         <execution>

@@ -102,7 +102,7 @@
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
                     <!-- The members' own DNS. -->
-                    <argLine>-Djdk.net.hosts.file=${project.build.directory}/it-hosts-${surefire.forkNumber}
+                    <argLine>${test.flags} ${test.compiler} -Djdk.net.hosts.file=${project.build.directory}/it-hosts-${surefire.forkNumber}
                         -Djava.security.properties=${project.basedir}/src/test/resources/names.security</argLine>
                 </configuration>
             </plugin>

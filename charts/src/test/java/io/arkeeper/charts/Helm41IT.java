@@ -4,9 +4,11 @@ import static io.arkeeper.charts.InProcessHelm.HELM;
 import static io.arkeeper.charts.Release.MYZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The newest Helm that the chart supports. */
+@Tag("internet") // fetches Helm
 class Helm41IT extends RealHelmContract {
 
     Helm41IT() {

@@ -39,10 +39,11 @@ final class RealMembersIT {
     }
 
     @BeforeAll
-    static void theMemberMustHaveBeenBuilt() {
+    static void theMemberMustHaveBeenBuilt() throws IOException {
         assertThat(new MemberDistribution(MEMBER).isBuilt())
                 .as("build the member first: mvn -pl core,member package")
                 .isTrue();
+        MemberTraining.train(new MemberDistribution(MEMBER));
     }
 
     @AfterEach

@@ -311,6 +311,7 @@ final class SuperuserIT {
     private Ended shell(String typed, String... command) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 SuperuserShell.class.getName(),

@@ -92,6 +92,7 @@ final class ClientsST {
     private static Process zkCli(Path lib, String server, String... command) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 lib.toString(),
                 "org.apache.zookeeper.ZooKeeperMain",

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members of a released commit are replaced one after another, as a StatefulSet does it, while a client writes. */
+@Tag("internet") // fetches the libraries of the released member
 final class ReleaseUpgradeST {
 
     /** Has ZooKeeper 3.9.5; its volumes and the messages between its members have format 1. */

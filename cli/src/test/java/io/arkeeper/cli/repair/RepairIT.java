@@ -3,6 +3,7 @@ package io.arkeeper.cli.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.MemberTraining;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.ClientProcess;
@@ -44,6 +45,7 @@ final class RepairIT {
         assertThat(MEMBER.isBuilt())
                 .as("build the member first: mvn -pl core,member package")
                 .isTrue();
+        MemberTraining.train(MEMBER);
         assertThat(up().exitCode()).isEqualTo(ExitCode.OK);
         try (ClientProcess client = client()) {
             client.ask("create " + WRITES, PATIENCE);

@@ -50,6 +50,7 @@ public final class MemberProcess implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
+                        "-XX:TieredStopAtLevel=1",
                         "-Djdk.net.hosts.file=" + System.getProperty("jdk.net.hosts.file"),
                         "-Djava.security.properties=" + System.getProperty("java.security.properties"),
                         "-cp",

@@ -7,7 +7,7 @@ import io.arkeeper.cli.kube.ClusterFailure;
 import io.arkeeper.cli.kube.ClusterFailure.Kind;
 import io.arkeeper.cli.local.release.ChartRenderer;
 import io.arkeeper.cli.local.release.ChartValues;
-import io.arkeeper.cli.testing.ApiServer;
+import io.arkeeper.cli.testing.FakeApiServer;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.cli.testing.HelmSecret;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class MissingRightsIT {
     @TempDir
     private Path state;
 
-    private Run run(ApiServer server, FakeCluster cluster, String line) {
+    private Run run(FakeApiServer server, FakeCluster cluster, String line) {
         return Run.of(Run.withCluster(state, CHART, cluster, "", server.address()), line.split(" "));
     }
 
@@ -47,7 +47,7 @@ final class MissingRightsIT {
 
     @Test
     void install() {
-        try (ApiServer server = ApiServer.denying("list")) {
+        try (FakeApiServer server = FakeApiServer.denying("list")) {
             Run run = run(server, new FakeCluster().withoutNamespace(), "install");
 
             assertThat(run.exitCode()).isEqualTo(ExitCode.CLUSTER_UNFIT);
@@ -61,8 +61,8 @@ final class MissingRightsIT {
     }
 
     @Test
-    void aNamespaceThatIsToBeMadeIsNotMissing() {
-        try (ApiServer server = ApiServer.denying("list")) {
+    void aNamespaceThatWillBeCreatedIsNotMissing() {
+        try (FakeApiServer server = FakeApiServer.denying("list")) {
             Run run = run(server, new FakeCluster().withoutNamespace(), "install --create-namespace");
 
             assertThat(run.out()).contains("prod does not exist and will be created\n");
@@ -73,7 +73,7 @@ final class MissingRightsIT {
     @Test
     void upgrade() {
         HelmSecret release = release();
-        try (ApiServer server = ApiServer.denying("list")) {
+        try (FakeApiServer server = FakeApiServer.denying("list")) {
             Run run = run(server, FakeCluster.installed(release), "upgrade --yes --set logLevel=DEBUG");
 
             assertThat(run.exitCode()).isEqualTo(ExitCode.CLUSTER_DENIED);

@@ -7,7 +7,7 @@ public final class InvalidSettings extends IllegalArgumentException {
 
     private final List<String> problems;
 
-    /** @param problems the sentences, at least one, in the order they are to be read */
+    /** @param problems the sentences, at least one, in the order of the output */
     public InvalidSettings(List<String> problems) {
         super(String.join("\n", problems));
         this.problems = List.copyOf(problems);

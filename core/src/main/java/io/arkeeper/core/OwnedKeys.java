@@ -45,7 +45,7 @@ public final class OwnedKeys {
         owned.put("server.", "members connect to each other by their DNS names");
         owned.put("group.", "the members vote with equal weight");
         owned.put("weight.", "the members vote with equal weight");
-        owned.put("peerType", "the leader decides who votes");
+        owned.put("peerType", "the leader decides which members vote");
         owned.put("standaloneEnabled", "a single server must be able to grow");
         owned.put("reconfigEnabled", "the leader adds and removes members by it");
         owned.put("db.autocreate", "a member with an empty volume must not vote before it is synced");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PortsTest {
 
     @Test
-    void hasTheClassicDefaults() {
+    void hasTheDefaultsOfTheIncubatorChart() {
         assertThat(Ports.DEFAULT).isEqualTo(new Ports(2181, 2888, 3888, 8080, 8081));
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuorumTimingsTest {
 
     @Test
-    void hasTheClassicDefaults() {
+    void hasTheDefaultsOfTheIncubatorChart() {
         assertThat(QuorumTimings.DEFAULT).isEqualTo(new QuorumTimings(Duration.ofSeconds(2), 10, 5));
     }
 

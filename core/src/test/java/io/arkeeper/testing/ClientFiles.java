@@ -11,11 +11,11 @@ import java.util.Map;
 public record ClientFiles(Path keys, Path authorities) {
 
     public static ClientFiles write(Path directory, Issued issued, TestAuthority... authorities) throws IOException {
-        StringBuilder believed = new StringBuilder();
+        StringBuilder trusted = new StringBuilder();
         for (TestAuthority authority : authorities) {
-            believed.append(authority.certificate());
+            trusted.append(authority.certificate());
         }
-        return write(directory, issued, believed.toString());
+        return write(directory, issued, trusted.toString());
     }
 
     /** The same with the authorities' certificates, in PEM. */

@@ -18,7 +18,7 @@ public final class Kdc implements AutoCloseable {
 
     public static final String REALM = "TEST.EXAMPLE";
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final Path directory;
     private final String host;
@@ -101,7 +101,7 @@ public final class Kdc implements AutoCloseable {
         command.addAll(List.of(OtherPrograms.require("krb5kdc").toString(), "-r", REALM, "-n"));
         running = Optional.of(builder(command).start());
         Awaitility.await()
-                .atMost(Duration.ofSeconds(PATIENCE_SECONDS))
+                .atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
                 .ignoreExceptions()
                 .until(() -> {
                     try (Socket socket = new Socket(host, port)) {
@@ -115,7 +115,7 @@ public final class Kdc implements AutoCloseable {
                 new ArrayList<>(List.of(OtherPrograms.require(tool).toString()));
         command.addAll(List.of(arguments));
         Process process = builder(command).start();
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
             throw new AssertionError("%s: %s".formatted(command, Files.readString(log())));
         }
     }

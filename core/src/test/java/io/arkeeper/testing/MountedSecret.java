@@ -24,9 +24,9 @@ public final class MountedSecret {
 
     /** Mounts a certificate, with the trusted CAs. */
     public MountedSecret put(Issued issued, TestAuthority... authorities) throws IOException {
-        StringBuilder believed = new StringBuilder();
-        List.of(authorities).forEach(authority -> believed.append(authority.certificate()));
-        return put(issued.certificate(), issued.key(), believed.toString());
+        StringBuilder trusted = new StringBuilder();
+        List.of(authorities).forEach(authority -> trusted.append(authority.certificate()));
+        return put(issued.certificate(), issued.key(), trusted.toString());
     }
 
     public MountedSecret put(String certificate, String key, String authorities) throws IOException {

@@ -135,10 +135,10 @@ public final class TestAuthority {
 
     private SSLContext context(KeyStore own) {
         try {
-            KeyStore believed = keyStore();
-            believed.setCertificateEntry("ca", certificateOf(certificate));
+            KeyStore trusted = keyStore();
+            trusted.setCertificateEntry("ca", certificateOf(certificate));
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(believed);
+            trust.init(trusted);
             KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
             keys.init(own, NO_PASSWORD);
             SSLContext context = SSLContext.getInstance("TLS");

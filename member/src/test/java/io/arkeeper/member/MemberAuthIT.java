@@ -104,7 +104,7 @@ final class MemberAuthIT {
             assertThat(outcome(member, "nobody", FIRST)).isNotEqualTo(Code.OK);
             assertThat(outcomeWithoutLogin(member)).isEqualTo(Code.SESSIONCLOSEDREQUIRESASLAUTH);
             assertThat(outcomeWithoutLogin(member, "app:anything".getBytes(UTF_8)))
-                    .as("whoever asks is given a name by digest")
+                    .as("digest accepts any name")
                     .isEqualTo(Code.SESSIONCLOSEDREQUIRESASLAUTH);
             assertThat(outcomeWithoutLogin(member, "super:anything".getBytes(UTF_8)))
                     .isEqualTo(Code.SESSIONCLOSEDREQUIRESASLAUTH);
@@ -149,7 +149,7 @@ final class MemberAuthIT {
                 assertThat(outcome(member, "app", FIRST)).isNotEqualTo(Code.OK);
                 assertThat(outcome(member, "admin", FIRST)).as("removed").isNotEqualTo(Code.OK);
                 assertThat(UserClients.outcome(connected))
-                        .as("who is there stays")
+                        .as("an open session stays")
                         .isEqualTo(Code.OK);
             }
 

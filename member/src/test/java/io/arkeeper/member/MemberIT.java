@@ -211,7 +211,7 @@ final class MemberIT {
             member.awaitReady(DEADLINE);
         }
         MemberSettings changed = TestMember.withPorts(settings, new Ports(2182, 2889, 3889, 8080, 8081));
-        TestNames.lead("127.0.77.9"); // it waits for its name until its log is read: its start sets logging up anew
+        TestNames.lead("127.0.77.9"); // it waits for its name until its log is read: its start sets logging up again
         try (ServerSocket others = new ServerSocket();
                 TestMember member = TestMember.start(changed);
                 LogLines log = LogLines.of(Member.class.getName())) {

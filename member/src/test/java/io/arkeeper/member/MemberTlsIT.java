@@ -93,8 +93,8 @@ final class MemberTlsIT {
         zk.create(path, "x".getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    private TlsProbe clientPort(Issued shown, TestAuthority believed) {
-        return new TlsProbe(HOST, SECURE, Optional.of(shown), believed);
+    private TlsProbe clientPort(Issued shown, TestAuthority trusted) {
+        return new TlsProbe(HOST, SECURE, Optional.of(shown), trusted);
     }
 
     @Test
@@ -196,8 +196,8 @@ final class MemberTlsIT {
     }
 
     /** Whether openssl trusts the certificate, from the CA down to the name. */
-    private boolean verifies(Path keys, int port, TestAuthority believed, String name) throws Exception {
-        Path authorities = Files.writeString(root.resolve("believed.pem"), believed.certificate());
+    private boolean verifies(Path keys, int port, TestAuthority trusted, String name) throws Exception {
+        Path authorities = Files.writeString(root.resolve("trusted.pem"), trusted.certificate());
         return TlsProbe.openssl(
                 keys,
                 HOST,
@@ -231,12 +231,12 @@ final class MemberTlsIT {
                         .as("answer of port %d", port)
                         .doesNotContain("Zookeeper version");
             }
-            assertThat(TlsProbe.closesAfter("127.0.77.1", 2888, PeerMessages.followerInfo(PeerMessages.STRANGER)))
-                    .as("who follows in plaintext is cut off")
+            assertThat(TlsProbe.closesAfter("127.0.77.1", 2888, PeerMessages.followerInfo(PeerMessages.UNKNOWN_ID)))
+                    .as("a follower in plaintext is cut off")
                     .isTrue();
-            byte[] opening = PeerMessages.electionOpening(PeerMessages.STRANGER, "127.0.77.1:3888");
+            byte[] opening = PeerMessages.electionOpening(PeerMessages.UNKNOWN_ID, "127.0.77.1:3888");
             assertThat(TlsProbe.closesAfter("127.0.77.1", 3888, opening))
-                    .as("who votes in plaintext is cut off")
+                    .as("a voter in plaintext is cut off")
                     .isTrue();
         }
     }
@@ -334,7 +334,7 @@ final class MemberTlsIT {
                 for (int port : List.of(SECURE, HTTPS, 3888)) {
                     Optional<Issued> former = Optional.of(authority.issue(TestNames.host(1)));
                     assertThat(new TlsProbe(HOST, port, former, next).staysOpen())
-                            .as("an authority that is no longer believed, on %d", port)
+                            .as("a CA that is no longer trusted, on %d", port)
                             .isFalse();
                 }
                 create(zk, "/w/" + written++);

@@ -59,7 +59,7 @@ final class NamesIT {
         String servers = members.stream().map(TestMember::clients).collect(Collectors.joining(","));
         try (ZooKeeperAdmin admin = new ZooKeeperAdmin(servers, 10_000, event -> {})) {
             admin.addAuthInfo("super", SuperuserOfThisProcess.credentials());
-            // the whole new configuration as text: ZooKeeper resolves every name in it anew
+            // the whole new configuration as text: ZooKeeper resolves every name in it again
             String remaining = members.get(leader).member().status().config().orElseThrow().lines().stream()
                     .filter(line -> !line.startsWith("server.%d=".formatted(leaving + 1)))
                     .collect(Collectors.joining(","));
@@ -89,6 +89,6 @@ final class NamesIT {
                 return ordinal;
             }
         }
-        throw new AssertionError("nobody leads");
+        throw new AssertionError("no member leads");
     }
 }

@@ -163,7 +163,9 @@ final class SuperuserIT {
                 try {
                     session.create("/kept", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
                 } catch (KeeperException.InvalidACLException e) {
-                    assertThat(e.getPath()).as("nobody else could ever read it").isEqualTo("/kept");
+                    assertThat(e.getPath())
+                            .as("no other user could ever read it")
+                            .isEqualTo("/kept");
                 }
                 session.delete("/app", -1);
                 String name = "session 0x%x of the superuser".formatted(session.getSessionId());

@@ -79,8 +79,8 @@ final class TlsMigrationIT {
 
     private void requireClosed(boolean closed) throws IOException {
         Map<Integer, byte[]> openings = Map.of(
-                2888, PeerMessages.followerInfo(PeerMessages.STRANGER),
-                3888, PeerMessages.electionOpening(PeerMessages.STRANGER, "127.0.0.1:3888"));
+                2888, PeerMessages.followerInfo(PeerMessages.UNKNOWN_ID),
+                3888, PeerMessages.electionOpening(PeerMessages.UNKNOWN_ID, "127.0.0.1:3888"));
         for (int port : openings.keySet()) {
             for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
                 String address = "127.0.77." + (ordinal + 1);

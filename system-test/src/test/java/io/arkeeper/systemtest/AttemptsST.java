@@ -115,9 +115,9 @@ final class AttemptsST {
             kinds.add(counted("the word " + word, CLIENTS, () -> word(word)));
         }
         kinds.add(counted(
-                "a reconfiguration by nobody", "arkeeper_unauthorized_requests_total", AttemptsST::reconfigure));
+                "a reconfiguration without a login", "arkeeper_unauthorized_requests_total", AttemptsST::reconfigure));
         kinds.add(counted(
-                "a change of the configuration by nobody",
+                "a change of the configuration without a login",
                 "arkeeper_unauthorized_requests_total{key=\"setData\"}",
                 AttemptsST::changeConfig));
         kinds.add(counted("a scheme that there is not", "arkeeper_failed_logins_total", AttemptsST::unknownScheme));
@@ -282,7 +282,7 @@ final class AttemptsST {
         } catch (KeeperException.NoAuthException e) {
             return;
         }
-        throw new AssertionError("nobody has changed the membership");
+        throw new AssertionError("a client without a login changed the membership");
     }
 
     private static void changeConfig() throws Exception {
@@ -291,7 +291,7 @@ final class AttemptsST {
         } catch (KeeperException.NoAuthException e) {
             return;
         }
-        throw new AssertionError("nobody has changed the configuration");
+        throw new AssertionError("a client without a login changed the configuration");
     }
 
     private static void unknownScheme() throws Exception {

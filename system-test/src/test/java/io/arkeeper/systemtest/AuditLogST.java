@@ -42,7 +42,7 @@ final class AuditLogST {
     }
 
     @Test
-    void changesAreToldWithWhoMadeThem_alsoThoseThatWereRefused() throws Exception {
+    void changesAreLoggedWithTheirUser_alsoRefusedOnes() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, "auditLog: true")) {
             String session;
             try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {

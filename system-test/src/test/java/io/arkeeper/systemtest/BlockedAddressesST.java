@@ -36,7 +36,7 @@ final class BlockedAddressesST {
 
     private final Attacker attacker = new Attacker();
 
-    private void attackUntilBarred(TestEnsemble ensemble, String pod, Malformed malformed, String metric) {
+    private void attackUntilBlocked(TestEnsemble ensemble, String pod, Malformed malformed, String metric) {
         attackUntil(ensemble, pod, malformed, metric, 1);
     }
 
@@ -72,9 +72,9 @@ final class BlockedAddressesST {
     }
 
     @Test
-    void ofClientsForTenSeconds_othersNoticeNothing() throws Exception {
+    void aClientAddressIsBlockedForTenSeconds_othersAreServed() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3);
-                NormalClient honest = new NormalClient(TestEnsemble.connect(ensemble.clients()))) {
+                NormalClient normal = new NormalClient(TestEnsemble.connect(ensemble.clients()))) {
             String pod = ensemble.leader();
             String address = ensemble.pods().address(pod);
 
@@ -84,8 +84,8 @@ final class BlockedAddressesST {
             assertThat(ensemble.sum("arkeeper_barred_connections_total")).isPositive();
             assertThat(ensemble.sum("connection_rejected")).isPositive();
             writes(ensemble.clientsOf(pod)); // from an address that sent nothing malformed
-            assertThat(honest.failures()).isEmpty();
-            await("they are let in again")
+            assertThat(normal.failures()).isEmpty();
+            await("the addresses are unblocked")
                     .atMost(TestEnsemble.DEADLINE)
                     .until(() -> ensemble.sum("arkeeper_barred_addresses") == 0);
             assertThat(isClosedAtOnce(address, Target.CLIENT)).isFalse();
@@ -97,17 +97,17 @@ final class BlockedAddressesST {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
             String pod = ensemble.anyFollower();
 
-            attackUntilBarred(ensemble, pod, Malformed.request(1, NO_LENGTH), "arkeeper_barred_connections_total");
+            attackUntilBlocked(ensemble, pod, Malformed.request(1, NO_LENGTH), "arkeeper_barred_connections_total");
 
             writes(ensemble.clientsOf(pod));
         }
     }
 
     @Test
-    void ofPeers_membersComeBackAllTheSame() throws Exception {
+    void anAddressIsBlockedAtTheElectionPort_membersStillRejoin() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
             for (String pod : List.copyOf(ensemble.names())) {
-                attackUntilBarred(
+                attackUntilBlocked(
                         ensemble,
                         pod,
                         Malformed.raw(Target.ELECTION, NO_VOTE),
@@ -125,9 +125,9 @@ final class BlockedAddressesST {
             String pod = ensemble.pod(0);
             String address = ensemble.pods().address(pod);
             ClientFiles files = ensemble.clientFiles(root.resolve("client"));
-            try (TlsWriter honest =
-                    TlsWriter.comingAnew(address + ":" + Target.SECURE_CLIENT.port(), "/anew", () -> files)) {
-                await().atMost(TestEnsemble.DEADLINE).until(() -> honest.acknowledged() > 20); // none is malformed
+            try (TlsWriter normal =
+                    TlsWriter.reconnecting(address + ":" + Target.SECURE_CLIENT.port(), "/reconnecting", () -> files)) {
+                await().atMost(TestEnsemble.DEADLINE).until(() -> normal.acknowledged() > 20); // none is malformed
 
                 attackUntil(
                         ensemble,
@@ -137,34 +137,34 @@ final class BlockedAddressesST {
                         ADDRESSES);
 
                 assertThat(isClosedAtOnce(address, Target.SECURE_CLIENT)).isTrue();
-                int written = honest.acknowledged();
-                await().atMost(TestEnsemble.DEADLINE).until(() -> honest.acknowledged() > written + 20);
-                assertThat(honest.failures()).isEmpty();
-                assertThat(honest.reconnects()).isZero();
+                int written = normal.acknowledged();
+                await().atMost(TestEnsemble.DEADLINE).until(() -> normal.acknowledged() > written + 20);
+                assertThat(normal.failures()).isEmpty();
+                assertThat(normal.reconnects()).isZero();
             }
-            attackUntilBarred(
+            attackUntilBlocked(
                     ensemble,
                     pod,
                     Malformed.raw(Target.ELECTION, NO_HANDSHAKE),
                     "arkeeper_refused_connections_total{key=\"election_barred\"}");
             ensemble.awaitReady();
-            attackUntilBarred(
+            attackUntilBlocked(
                     ensemble, pod, Malformed.raw(Target.HTTPS, NO_HANDSHAKE), "arkeeper_http_barred_connections_total");
             ensemble.loseLeader(); // members can still connect to each other
         }
     }
 
     @Test
-    void whatHonestClientsMaySendBarsNobody() throws Exception {
+    void messagesOfNormalClientsBlockNoAddress() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3, "{limits: {malformedPerSecond: 1}}")) {
             String address = ensemble.pods().address(ensemble.leader());
             byte[] newer = session(Long.MAX_VALUE, 0);
             byte[] gone = session(0, 4711);
             ByteBuffer tooLarge = ByteBuffer.allocate(64).put(session(0, 0)).putInt(100_000_000);
-            List<byte[]> honest = List.of(new byte[0], "ruok".getBytes(US_ASCII), newer, gone, tooLarge.array());
+            List<byte[]> normal = List.of(new byte[0], "ruok".getBytes(US_ASCII), newer, gone, tooLarge.array());
 
             for (int i = 0; i < 20; i++) {
-                for (byte[] bytes : honest) {
+                for (byte[] bytes : normal) {
                     attacker.send(address, Malformed.raw(Target.CLIENT, bytes));
                 }
             }

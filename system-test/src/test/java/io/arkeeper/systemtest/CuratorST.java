@@ -30,7 +30,7 @@ final class CuratorST {
     private Path root;
 
     @Test
-    void goesOnWritingWhenTheLeaderAndThenAllMembersWereAway_withTlsAndWithout() throws Exception {
+    void keepsWritingAfterTheLeaderAndThenAllMembersWereDown_withTlsAndWithout() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3, VALUES)) {
             String secure = String.join(
                     ",",

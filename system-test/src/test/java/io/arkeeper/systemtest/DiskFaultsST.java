@@ -69,7 +69,7 @@ final class DiskFaultsST {
     }
 
     @Test
-    void twoWipedMembersOfThreeElectNobodyAndSayWhy() throws Exception {
+    void twoWipedMembersOfThreeElectNoLeaderAndSayWhy() throws Exception {
         writes.close();
         ensemble.stopAll();
         ensemble.wipe(ensemble.pod(0));
@@ -90,7 +90,7 @@ final class DiskFaultsST {
 
     /** If a majority were enough to form a new ensemble, this data would be lost, see docs/design.md. */
     @Test
-    void twoWipedMembersFormNothingWhileTheOneWithTheDataIsAway() throws Exception {
+    void twoWipedMembersFormNothingWhileTheOneWithTheDataIsDown() throws Exception {
         writes.close();
         ensemble.stopAll();
         ensemble.wipe(ensemble.pod(0));

@@ -132,7 +132,7 @@ final class FullDiskST {
     }
 
     @Test
-    void whileAllDisksAreFullNobodyReadsOrWrites_andSessionsLast() throws Exception {
+    void whileAllDisksAreFullNoClientIsServed_andSessionsLast() throws Exception {
         try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {
             create(client, "/before", CreateMode.PERSISTENT);
             create(client, "/mine", CreateMode.EPHEMERAL);
@@ -166,7 +166,7 @@ final class FullDiskST {
     }
 
     @Test
-    void aDiskThatIsAlmostFullIsSaidWhileItServes() throws Exception {
+    void aMemberWithAnAlmostFullDiskWarnsAndServes() throws Exception {
         String pod = ensemble.anyFollower();
 
         fill(pod, 4 << 20);

@@ -53,18 +53,18 @@ final class HostileClientsST {
     private Path root;
 
     private TestEnsemble ensemble;
-    private NormalClient honest;
+    private NormalClient normal;
     private final Attacker attacker = new Attacker();
 
     @BeforeEach
-    void threeMembersAndAnHonestClient() throws Exception {
+    void threeMembersAndANormalClient() throws Exception {
         ensemble = TestEnsemble.started(root, 3, VALUES);
-        honest = new NormalClient(TestEnsemble.connect(ensemble.clients()));
+        normal = new NormalClient(TestEnsemble.connect(ensemble.clients()));
     }
 
     @AfterEach
     void stop() throws Exception {
-        honest.close();
+        normal.close();
         ensemble.close();
         keepLogs();
     }
@@ -103,7 +103,7 @@ final class HostileClientsST {
 
     private void assertNothingHappened() {
         assertThat(ensemble.restarts().values()).as("restarts").containsOnly(0);
-        assertThat(honest.failures()).as("what the honest client was refused").isEmpty();
+        assertThat(normal.failures()).as("failed requests of the normal client").isEmpty();
     }
 
     @Test
@@ -115,10 +115,12 @@ final class HostileClientsST {
         sendAll();
 
         double seconds = (System.nanoTime() - started) / 1e9;
-        Latency attacked = honest.latency();
+        Latency attacked = normal.latency();
         assertNothingHappened();
         assertProbesAnswer();
-        assertThat(attacked.count()).as("what the honest client did meanwhile").isGreaterThan(20);
+        assertThat(attacked.count())
+                .as("requests of the normal client meanwhile")
+                .isGreaterThan(20);
         assertThat(attacked.median() / quiet.median()).as("times slower").isLessThan(SLOWER);
         assertEachWasCounted();
         before.awaitAgain(ensemble);
@@ -140,11 +142,11 @@ final class HostileClientsST {
 
     private Latency quietLatency() {
         AtomicLong done = new AtomicLong();
-        honest.latency();
+        normal.latency();
         await().atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofSeconds(3))
                 .until(() -> done.incrementAndGet() > 1);
-        return honest.latency();
+        return normal.latency();
     }
 
     private void sendAll() throws Exception {
@@ -170,7 +172,7 @@ final class HostileClientsST {
                 .as("connections to election ports that were refused")
                 .isGreaterThan(0.4 * attacker.connections(Target.ELECTION)); // the others begin like a member's
         assertThat(ensemble.sum("arkeeper_refused_connections_total{key=\"election_notification\"}"))
-                .as("configurations that are none")
+                .as("malformed configurations")
                 .isPositive();
         assertThat(ensemble.sum("arkeeper_refused_connections_total{key=\"quorum_malformed\"}"))
                 .as("connections to the quorum port that were refused")
@@ -194,8 +196,8 @@ final class HostileClientsST {
     }
 
     @Test
-    void slowConnectionsToEveryPortHoldNobodyUp() throws Exception {
-        honest.latency();
+    void slowConnectionsToEveryPortDelayNoClient() throws Exception {
+        normal.latency();
         try (Trickle trickle = new Trickle(
                 attacker, ensemble.names().stream().map(this::address).toList(), PLAIN)) {
             trickle.start();
@@ -206,15 +208,15 @@ final class HostileClientsST {
             ensemble.awaitReady();
             ensemble.loseLeader();
             assertProbesAnswer();
-            assertThat(honest.latency().count())
-                    .as("what the honest client did meanwhile")
+            assertThat(normal.latency().count())
+                    .as("requests of the normal client meanwhile")
                     .isPositive();
         }
         assertThat(ensemble.sum("arkeeper_refused_connections_total")).isPositive();
     }
 
     @Test
-    void onlyWhoMayIsAnswered() throws Exception {
+    void unauthorizedRequestsAreRefused() throws Exception {
         String pod = ensemble.leader();
         for (String word : List.of("conf", "dump", "envi", "wchc", "crst", "stmk", "kill")) {
             try (Socket socket = attacker.connect(address(pod), Target.CLIENT)) {

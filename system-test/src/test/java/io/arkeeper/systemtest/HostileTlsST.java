@@ -39,7 +39,7 @@ final class HostileTlsST {
     private static final long INPUTS = Long.getLong("hostile.handshakes", 10_000L);
     private static final long WITHIN = Long.getLong("hostile.withinTls", 10_000L);
     private static final int ATTACKERS = 24; // threads; they wait most of the time
-    private static final String NOBODY_IS_BARRED = "limits: {malformedPerSecond: 0}";
+    private static final String NO_BLOCKING = "limits: {malformedPerSecond: 0}";
     private static final String MEMBERS = "*.zk-zookeeper-headless.test.svc.cluster.local";
 
     @TempDir
@@ -57,9 +57,8 @@ final class HostileTlsST {
         try (TestEnsemble ensemble = TestEnsemble.started(
                         root,
                         3,
-                        "{tls: {enabled: true, extraNames: [127.0.211.1]}, tickTimeMs: 2000, " + NOBODY_IS_BARRED
-                                + "}");
-                TlsWriter honest = writer(ensemble)) {
+                        "{tls: {enabled: true, extraNames: [127.0.211.1]}, tickTimeMs: 2000, " + NO_BLOCKING + "}");
+                TlsWriter normal = writer(ensemble)) {
             await().atMost(TestEnsemble.DEADLINE)
                     .until(() -> ensemble.pods().statuses().stream().allMatch(HostileTlsST::requiresTls));
             List<String> addresses =
@@ -67,7 +66,7 @@ final class HostileTlsST {
             String leader = ensemble.pods().address(ensemble.leader());
             Attacker attacker = new Attacker();
             Footprints before = Footprints.of(ensemble);
-            int written = honest.acknowledged();
+            int written = normal.acknowledged();
 
             new Pace(ATTACKERS, 0)
                     .attack(
@@ -78,8 +77,8 @@ final class HostileTlsST {
                                     : addresses.get(Math.toIntExact(number % addresses.size())),
                             () -> attacker.inputs() >= INPUTS);
 
-            assertThat(honest.acknowledged()).as("what the honest client wrote").isGreaterThan(written + 10);
-            assertThat(honest.failures()).isEmpty();
+            assertThat(normal.acknowledged()).as("writes of the normal client").isGreaterThan(written + 10);
+            assertThat(normal.failures()).isEmpty();
             assertThat(ensemble.restarts().values()).as("restarts").containsOnly(0);
             before.awaitAgain(ensemble);
             await("the connections of clients are counted")
@@ -112,7 +111,7 @@ final class HostileTlsST {
         ClientFiles files = ClientFiles.write(root.resolve("client"), house.issue("app.example"), house);
         Issued own = house.issue(MEMBERS, "127.0.211.1");
         try (TestEnsemble ensemble =
-                TestEnsemble.started(root, 3, "{tls: {enabled: true}, tickTimeMs: 2000, " + NOBODY_IS_BARRED + "}")) {
+                TestEnsemble.started(root, 3, "{tls: {enabled: true}, tickTimeMs: 2000, " + NO_BLOCKING + "}")) {
             await().atMost(TestEnsemble.DEADLINE)
                     .until(() -> ensemble.pods().statuses().stream().allMatch(HostileTlsST::requiresTls));
             String former = ensemble.pods()
@@ -134,11 +133,11 @@ final class HostileTlsST {
             String leader = ensemble.pods().address(ensemble.leader());
             TlsCaller insider = new TlsCaller(house.context(house.issue(MEMBERS)));
             Attacker attacker = new Attacker();
-            TlsWriter honest = TlsWriter.steady(
-                    ensemble.pods().address(ensemble.pod(0)) + ":" + Target.SECURE_CLIENT.port(), "/honest", files);
+            TlsWriter normal = TlsWriter.steady(
+                    ensemble.pods().address(ensemble.pod(0)) + ":" + Target.SECURE_CLIENT.port(), "/normal", files);
             Footprints before = Footprints.of(ensemble);
-            try (honest) {
-                int written = honest.acknowledged();
+            try (normal) {
+                int written = normal.acknowledged();
                 long started = System.nanoTime();
 
                 new Pace(ATTACKERS, 0)
@@ -153,23 +152,23 @@ final class HostileTlsST {
                                 () -> attacker.inputs() >= WITHIN);
 
                 double seconds = (System.nanoTime() - started) / 1e9;
-                assertThat(honest.acknowledged())
-                        .as("what the honest client wrote")
+                assertThat(normal.acknowledged())
+                        .as("writes of the normal client")
                         .isGreaterThan(written + 10);
-                assertThat(honest.failures()).isEmpty();
-                assertThat(honest.reconnects()).as("its lost connections").isZero();
+                assertThat(normal.failures()).isEmpty();
+                assertThat(normal.reconnects()).as("its lost connections").isZero();
                 assertThat(ensemble.restarts().values()).as("restarts").containsOnly(0);
                 assertEachWithinTlsWasCounted(ensemble, attacker);
                 System.out.println(String.format(
                         Locale.ROOT,
-                        "%d malformed inputs within TLS (seed %d) over %d connections in %.0f s; %d honest writes meanwhile",
+                        "%d malformed inputs within TLS (seed %d) over %d connections in %.0f s; %d normal writes meanwhile",
                         attacker.inputs(),
                         SEED,
                         PORTS.stream().mapToLong(attacker::connections).sum(),
                         seconds,
-                        honest.acknowledged() - written));
+                        normal.acknowledged() - written));
             }
-            honest.deleteAll(); // otherwise its znodes would count as left by the attack
+            normal.deleteAll(); // otherwise its znodes would count as left by the attack
             before.awaitAgain(ensemble);
             ensemble.loseLeader();
         }
@@ -182,10 +181,10 @@ final class HostileTlsST {
                         ensemble.sum("arkeeper_client_connections_ended_total") + ensemble.sum("connection_rejected")
                                 >= 0.99 * attacker.connections(Target.SECURE_CLIENT));
         assertThat(ensemble.sum("arkeeper_client_connections_ended_total{key=\"io_exception\"}"))
-                .as("frames of lengths that there are not")
+                .as("frames with invalid lengths")
                 .isPositive();
         assertThat(ensemble.sum("arkeeper_client_connections_ended_total{key=\"channel_closed_exception\"}"))
-                .as("records that are none")
+                .as("malformed records")
                 .isPositive();
         assertThat(ensemble.sum("arkeeper_malformed_requests_total"))
                 .as("requests that cannot be read")
@@ -200,7 +199,7 @@ final class HostileTlsST {
                 .as("requests that were refused")
                 .isPositive();
         assertThat(ensemble.sum("arkeeper_http_unread_total{port=\"httpsPort\"}"))
-                .as("what is no request")
+                .as("malformed requests")
                 .isPositive();
     }
 
@@ -212,11 +211,11 @@ final class HostileTlsST {
 
     private TlsWriter writer(TestEnsemble ensemble) throws IOException {
         String first = ensemble.pods().address(ensemble.pod(0)) + ":" + Target.SECURE_CLIENT.port();
-        return TlsWriter.steady(first, "/honest", ensemble.clientFiles(root.resolve("client")));
+        return TlsWriter.steady(first, "/normal", ensemble.clientFiles(root.resolve("client")));
     }
 
     @Test
-    void handshakesThatNeverEndKeepNobodyOut() throws Exception {
+    void unfinishedHandshakesBlockNoClient() throws Exception {
         try (TestEnsemble ensemble =
                 TestEnsemble.started(root, 3, "{tls: {enabled: true, plaintextClients: true}, tickTimeMs: 2000}")) {
             await().atMost(TestEnsemble.DEADLINE)

@@ -55,7 +55,7 @@ final class InterruptedScalingST {
     }
 
     @Test
-    void aGrowthIsTurnedRoundAsSoonAsTheFourthVotes() throws Exception {
+    void aScaleUpIsReversedAsSoonAsTheFourthVotes() throws Exception {
         underWrites(3, 5);
 
         ensemble.scale(5);
@@ -104,7 +104,7 @@ final class InterruptedScalingST {
     }
 
     @Test
-    void oneBecomesSevenAndOneAgainInOneStepEachAndTellsOfEveryChange() throws Exception {
+    void oneBecomesSevenAndOneAgainInOneStepEachAndReportsEveryChange() throws Exception {
         underWrites(1, 7);
         String leader = ensemble.pod(0);
 
@@ -138,7 +138,7 @@ final class InterruptedScalingST {
      * members themselves can prevent the loss of the quorum.
      */
     @Test
-    void whoLeavesWaitsForThoseWhoStayAndAreAway() throws Exception {
+    void leavingMembersWaitWhileRemainingOnesAreDown() throws Exception {
         underWrites(5, 5);
         ensemble.stop(ensemble.pod(1));
         ensemble.stop(ensemble.pod(2));

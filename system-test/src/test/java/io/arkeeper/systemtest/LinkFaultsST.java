@@ -64,13 +64,13 @@ final class LinkFaultsST {
     }
 
     @Test
-    void theLeaderIsCutOff_anotherLeadsAndTheFormerOneGivesUp() throws Exception {
+    void theLeaderIsCutOff_anotherLeadsAndTheFormerOneStepsDown() throws Exception {
         String leader = ensemble.leader();
 
         network.cut(Link.split(Set.of(ordinal(leader)), SERVERS));
         String next = ensemble.leaderOtherThan(leader);
         writes.awaitMore(20);
-        await("the former leader gives up")
+        await("the former leader steps down")
                 .atMost(TestEnsemble.DEADLINE)
                 .until(() -> ensemble.ask(leader).filter(view -> !view.ready()).isPresent());
 
@@ -79,7 +79,7 @@ final class LinkFaultsST {
     }
 
     @Test
-    void nobodyHearsTheLeader_anotherLeads() throws Exception {
+    void packetsFromTheLeaderAreDropped_anotherLeads() throws Exception {
         String leader = ensemble.leader();
 
         network.cut(Link.from(ordinal(leader), SERVERS));
@@ -90,11 +90,11 @@ final class LinkFaultsST {
     }
 
     @Test
-    void theLeaderHearsNobody_itGivesUpAndComesBack() throws Exception {
+    void packetsToTheLeaderAreDropped_itStepsDownAndRejoins() throws Exception {
         String leader = ensemble.leader();
 
         network.cut(Link.to(ordinal(leader), SERVERS));
-        await("the leader gives up")
+        await("the leader steps down")
                 .atMost(TestEnsemble.DEADLINE)
                 .until(() -> ensemble.ask(leader).filter(view -> !view.ready()).isPresent());
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code localSessionsEnabled}: a session belongs to one member, and cannot create ephemeral nodes. */
 final class LocalSessionsST {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int CONTROL_PORT = 8081;
 
     @TempDir
@@ -24,7 +24,7 @@ final class LocalSessionsST {
      */
     private static void everyMemberWrites(TestEnsemble ensemble, int servers) {
         for (PodStatus pod : ensemble.statuses().subList(0, servers)) {
-            HttpGet.Answer answer = HttpGet.post(pod.address(), CONTROL_PORT, "/write", "", PATIENCE);
+            HttpGet.Answer answer = HttpGet.post(pod.address(), CONTROL_PORT, "/write", "", TIMEOUT);
             assertThat(answer.body()).as(pod.pod()).startsWith("wrote /arkeeper-trial-");
         }
     }

@@ -35,7 +35,7 @@ final class NameFaultsST {
     }
 
     @Test
-    void allNamesLeadElsewhereAndTheMembersFollowOneAfterTheOther() throws Exception {
+    void allNamesGetNewAddressesAndTheMembersMoveOneByOne() throws Exception {
         ensemble.pods().start();
         ensemble.awaitReady();
         CheckedWrites before = CheckedWrites.to(ensemble);
@@ -60,7 +60,7 @@ final class NameFaultsST {
     }
 
     @Test
-    void oneAfterTheOtherComesBackElsewhereAndTheEnsembleServesThroughout() throws Exception {
+    void membersRestartWithNewAddressesAndTheEnsembleServesThroughout() throws Exception {
         ensemble.pods().start();
         ensemble.awaitReady();
         CheckedWrites before = CheckedWrites.to(ensemble);
@@ -129,7 +129,7 @@ final class NameFaultsST {
      * elections.
      */
     @Test
-    void theLeaderDiesWhileTheNameServerIsSilentAndTheOthersWaitForNobody() throws Exception {
+    void theLeaderDiesWhileTheNameServerIsSilentAndTheOthersElectAnother() throws Exception {
         loseLeaderDuring(() -> SilentNames.of(root));
     }
 

@@ -92,7 +92,7 @@ final class ObserversST {
     }
 
     @Test
-    void theyGoAndComeAgainOnTheirOldDisks() throws Exception {
+    void observersLeaveAndRejoinOnTheirOldDisks() throws Exception {
         try (CheckedWrites writes = CheckedWrites.to(ensemble)) {
             ensemble.scale(3, 0);
             ensemble.stop(OTHER);
@@ -115,7 +115,7 @@ final class ObserversST {
     }
 
     @Test
-    void votersScaleBesideThem() throws Exception {
+    void votersScaleBesideObservers() throws Exception {
         try (CheckedWrites writes = CheckedWrites.to(ensemble)) {
             ensemble.scale(1, 2);
             ensemble.stop(ensemble.pod(2));

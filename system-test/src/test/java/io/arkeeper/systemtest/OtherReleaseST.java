@@ -58,8 +58,8 @@ final class OtherReleaseST {
         ensemble.stopAll();
         ensemble.pods().start(leader);
         ensemble.awaitReason(leader, "looking for a leader");
-        String strangers = other.leader();
-        String stolen = other.pods().address(strangers);
+        String otherLeader = other.leader();
+        String stolen = other.pods().address(otherLeader);
         ensemble.pods().move(leader, stolen);
 
         ensemble.pods().start(follower);
@@ -68,7 +68,7 @@ final class OtherReleaseST {
                 .until(() -> Files.readString(ensemble.pods().directory().log(follower))
                         .contains(("is elected, but another member answers at its address %s and is not followed: it"
                                         + " is staging/%s")
-                                .formatted(stolen, strangers)));
+                                .formatted(stolen, otherLeader)));
         ensemble.pods().move(leader, itsAddress);
         ensemble.awaitReady(1);
         assertThat(exists(ensemble.clientsOf(follower), OWN)).isTrue();

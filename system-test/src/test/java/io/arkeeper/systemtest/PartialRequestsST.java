@@ -75,9 +75,9 @@ final class PartialRequestsST {
     }
 
     /** During the attack, a normal client is served, and may itself send requests of this size. */
-    private void attackWhileSomebodyWrites(TestEnsemble ensemble, int count, Connector connector) throws Exception {
+    private void attackWhileAClientWrites(TestEnsemble ensemble, int count, Connector connector) throws Exception {
         String address = ensemble.statuses().getFirst().address();
-        try (NormalClient honest = new NormalClient(TestEnsemble.connect(ensemble.clients()));
+        try (NormalClient normal = new NormalClient(TestEnsemble.connect(ensemble.clients()));
                 ZooKeeper large = TestEnsemble.connect(ensemble.clients())) {
             large.create("/large", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             List<Double> held = new ArrayList<>();
@@ -90,29 +90,29 @@ final class PartialRequestsST {
             await("announcements are ended")
                     .atMost(DEADLINE)
                     .until(() -> MetricsPage.of(address).sum(ENDED) > count / 2.0);
-            assertThat(honest.failures())
-                    .as("what the honest client was refused")
+            assertThat(normal.failures())
+                    .as("failed requests of the normal client")
                     .isEmpty();
-            assertThat(honest.latency().count()).as("what it did").isGreaterThan(20);
+            assertThat(normal.latency().count()).as("what it did").isGreaterThan(20);
             assertThat(ensemble.restarts().values()).as("restarts").containsOnly(0);
             hangUp();
-            await("nothing is held for who has gone")
+            await("closed connections hold no memory")
                     .atMost(DEADLINE)
                     .until(() -> MetricsPage.of(address).sum(HELD) == 0);
         }
     }
 
     @Test
-    void whoAnnouncesAndSendsNothingTakesNoMemoryFromOthers() throws Exception {
+    void incompleteRequestsTakeNoMemoryFromOtherClients() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, "tickTimeMs: 2000")) {
             String address = ensemble.statuses().getFirst().address();
 
-            attackWhileSomebodyWrites(ensemble, ANNOUNCEMENTS, () -> attacker.connect(address, Target.CLIENT));
+            attackWhileAClientWrites(ensemble, ANNOUNCEMENTS, () -> attacker.connect(address, Target.CLIENT));
         }
     }
 
     @Test
-    void norWithinTls() throws Exception {
+    void incompleteRequestsOverTlsTakeNoMemoryFromOtherClients() throws Exception {
         try (TestEnsemble ensemble =
                 TestEnsemble.started(root, 1, "{tls: {enabled: true, plaintextClients: true}, tickTimeMs: 2000}")) {
             String address = ensemble.statuses().getFirst().address();
@@ -125,7 +125,7 @@ final class PartialRequestsST {
             TlsCaller insider = new TlsCaller(house.context(house.issue("app.example")));
             most = new byte[LENGTH - 2]; // all but the end, because with TLS memory is allocated as data arrives
 
-            attackWhileSomebodyWrites(
+            attackWhileAClientWrites(
                     ensemble, WITHIN_TLS, () -> attacker.connect(address, Target.SECURE_CLIENT, insider));
         }
     }

@@ -63,7 +63,7 @@ final class ProcessFaultsST {
     }
 
     @Test
-    void theLeaderIsStoppedInGoodOrder() throws Exception {
+    void theLeaderShutsDownCleanly() throws Exception {
         String leader = ensemble.leader();
 
         ensemble.pods().delete(leader);

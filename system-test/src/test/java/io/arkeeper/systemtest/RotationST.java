@@ -40,7 +40,7 @@ final class RotationST {
     private int replaced;
 
     @Test
-    void twentyCertificatesAndANewAuthorityCostNoWrite() throws Exception {
+    void twentyCertificatesAndANewCaLoseNoWrite() throws Exception {
         try (TestEnsemble started = TestEnsemble.started(root, 3, VALUES)) {
             ensemble = started;
             await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.sum("arkeeper_tls_required") == 3);
@@ -51,7 +51,7 @@ final class RotationST {
             for (String pod : ensemble.names()) {
                 steady.add(TlsWriter.steady(secure(pod), "/" + pod, files.get()));
             }
-            try (TlsWriter comingAnew = TlsWriter.comingAnew(allSecure(), "/anew", files::get)) {
+            try (TlsWriter reconnecting = TlsWriter.reconnecting(allSecure(), "/reconnecting", files::get)) {
                 long begun = System.nanoTime();
 
                 replace(new Issued(members.get("tls.crt"), members.get("tls.key")), former + next.certificate());
@@ -59,15 +59,15 @@ final class RotationST {
                     replace(next.issue(NAMES), former + next.certificate());
                 }
                 files.set(ClientFiles.write(root.resolve("next"), next.issue("app.example"), next));
-                int written = comingAnew.acknowledged();
-                await().atMost(TestEnsemble.DEADLINE).until(() -> comingAnew.acknowledged() > written + 1);
+                int written = reconnecting.acknowledged();
+                await().atMost(TestEnsemble.DEADLINE).until(() -> reconnecting.acknowledged() > written + 1);
                 replace(next.issue(NAMES), next.certificate());
 
                 double seconds = (System.nanoTime() - begun) / 1e9;
                 requireProgress(steady);
-                requireProgress(List.of(comingAnew));
+                requireProgress(List.of(reconnecting));
                 List<TlsWriter> all = new ArrayList<>(steady);
-                all.add(comingAnew);
+                all.add(reconnecting);
                 for (TlsWriter writer : all) {
                     writer.close();
                 }
@@ -87,7 +87,7 @@ final class RotationST {
                         replaced,
                         seconds,
                         steady.stream().mapToInt(TlsWriter::acknowledged).sum(),
-                        comingAnew.acknowledged()));
+                        reconnecting.acknowledged()));
             }
             ensemble.loseLeader();
         }

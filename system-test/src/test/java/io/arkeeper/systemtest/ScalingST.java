@@ -41,7 +41,7 @@ final class ScalingST {
         ensemble.awaitVoters(to);
     }
 
-    private void everythingIsThereAndNobodyWasRestarted() throws Exception {
+    private void assertNoWriteLostAndNoMemberRestarted() throws Exception {
         writes.awaitMore(20);
         writes.stopAndCheck(ensemble);
         assertThat(ensemble.restarts().values()).containsOnly(0);
@@ -54,7 +54,7 @@ final class ScalingST {
         scaleUp(3, 5);
 
         ensemble.awaitReady(5);
-        everythingIsThereAndNobodyWasRestarted();
+        assertNoWriteLostAndNoMemberRestarted();
     }
 
     @Test
@@ -63,7 +63,7 @@ final class ScalingST {
 
         scaleDown(3);
 
-        everythingIsThereAndNobodyWasRestarted();
+        assertNoWriteLostAndNoMemberRestarted();
         assertThat(ensemble.pods().status(ensemble.pod(4)).lastExit()).hasValue(0);
     }
 
@@ -75,7 +75,7 @@ final class ScalingST {
         writes.awaitMore(20);
         scaleUp(1, 3);
 
-        everythingIsThereAndNobodyWasRestarted();
+        assertNoWriteLostAndNoMemberRestarted();
     }
 
     @Test
@@ -93,7 +93,7 @@ final class ScalingST {
     }
 
     @Test
-    void whoIsRestartedWhileNothingIsScaledKeepsItsSeat() throws Exception {
+    void aRestartedMemberStaysInTheConfiguration() throws Exception {
         underWrites(3);
         String version =
                 ensemble.ask(ensemble.leader()).orElseThrow().configVersion().orElseThrow();

@@ -105,7 +105,7 @@ final class SecretsST {
     private Path home;
 
     @Test
-    void noneIsAnywhereButWhereItIsMounted() throws Exception {
+    void secretsAppearOnlyWhereTheyAreMounted() throws Exception {
         home = left.resolve("state").resolve("arkeeper").resolve("zk");
         try (TestEnsemble started = TestEnsemble.started(
                 home,
@@ -126,13 +126,13 @@ final class SecretsST {
             askAll("with what is refused");
             assertIsWhereItIsMounted("tls/tls.key", refused.key());
             assertIsWhereItIsMounted("auth-users/app", TOO_SHORT);
-            allIsMended();
-            somebodyElseLeads();
+            secretsAreFixed();
+            anotherMemberLeads();
             assertThat(new SaslUser("app", NEXT_USER).outcome(ensemble.clients(), Map.of()))
                     .isEqualTo(Code.OK);
             askAll("later");
         }
-        assertThat(findings()).as("what is where it must not be").isEmpty();
+        assertThat(findings()).as("leaked secrets").isEmpty();
     }
 
     private void plantTheChartsKeys() {
@@ -221,7 +221,7 @@ final class SecretsST {
         awaitEach("arkeeper_auth_material_refusals_total", 2);
     }
 
-    private void allIsMended() {
+    private void secretsAreFixed() {
         Issued last = plant("the last key", house.issue(HOST));
         swap(last.certificate(), last.key(), house.certificate());
         ensemble.pods().change(Map.of("app", NEXT_USER, "member", MEMBER));
@@ -231,7 +231,7 @@ final class SecretsST {
     }
 
     /** Kills the leader and stops the next one cleanly; both restart with the Secrets that are mounted now. */
-    private void somebodyElseLeads() {
+    private void anotherMemberLeads() {
         String former = ensemble.leader();
         ensemble.pods().kill(former);
         String next = ensemble.leaderOtherThan(former);
@@ -251,35 +251,35 @@ final class SecretsST {
 
     private void askAll(String when) throws Exception {
         for (PodStatus pod : ensemble.statuses()) {
-            String who = pod.pod() + ", " + when + ": ";
+            String prefix = pod.pod() + ", " + when + ": ";
             for (String path : OPEN) {
                 said.put(
-                        who + path,
+                        prefix + path,
                         HttpGet.from(pod.address(), Target.HTTP.port(), path, QUESTION)
                                 .body());
             }
             for (String path : CONTROL) {
                 said.put(
-                        who + "controlPort" + path,
+                        prefix + "controlPort" + path,
                         HttpGet.from(pod.address(), CONTROL_PORT, path, QUESTION)
                                 .body());
             }
             said.put(
-                    who + "/write",
+                    prefix + "/write",
                     HttpGet.post(pod.address(), CONTROL_PORT, "/write", "", QUESTION)
                             .body());
             for (String path : List.of("/api/v1/member", "/api/v1/ensemble")) {
                 String answer = secure(pod.address(), path);
                 assertThat(answer).startsWith("HTTP/1.1 200");
-                said.put(who + "httpsPort" + path, answer);
+                said.put(prefix + "httpsPort" + path, answer);
             }
             for (String word : WORDS) {
-                said.put(who + word, word(pod.address(), word));
+                said.put(prefix + word, word(pod.address(), word));
             }
-            assertThat(said.get(who + "envi")).contains("java.class.path");
-            assertThat(said.get(who + "conf")).contains("clientPort");
-            assertThat(said.get(who + "/metrics")).contains("arkeeper_");
-            process(who, pod.process().orElseThrow());
+            assertThat(said.get(prefix + "envi")).contains("java.class.path");
+            assertThat(said.get(prefix + "conf")).contains("clientPort");
+            assertThat(said.get(prefix + "/metrics")).contains("arkeeper_");
+            process(prefix, pod.process().orElseThrow());
         }
         for (String format : List.of("table", "json")) {
             said.put("status -o " + format + ", " + when, status(format));
@@ -306,13 +306,13 @@ final class SecretsST {
         }
     }
 
-    private void process(String who, ProcessId process) throws IOException {
+    private void process(String prefix, ProcessId process) throws IOException {
         Path proc = Path.of("/proc", Long.toString(process.pid()));
         for (String file : List.of("cmdline", "environ", "comm", "maps")) {
-            said.put(who + file, Files.readString(proc.resolve(file), ISO_8859_1));
+            said.put(prefix + file, Files.readString(proc.resolve(file), ISO_8859_1));
         }
-        assertThat(said.get(who + "environ")).contains("ARKEEPER_AUTH_USERS=");
-        assertThat(said.get(who + "cmdline")).contains("io.arkeeper.member.Main");
+        assertThat(said.get(prefix + "environ")).contains("ARKEEPER_AUTH_USERS=");
+        assertThat(said.get(prefix + "cmdline")).contains("io.arkeeper.member.Main");
     }
 
     /** The output of the command, which finds the members by the file that {@code up} would write. */

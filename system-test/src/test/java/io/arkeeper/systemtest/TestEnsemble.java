@@ -312,7 +312,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits for a leader that is ready, and returns its pod. */
     String leader() {
-        return eventually("somebody leads", () -> names().stream()
+        return eventually("a member leads", () -> names().stream()
                 .filter(pod -> ask(pod).filter(
                                 view -> view.ready() && view.role().equals("leader"))
                         .isPresent())
@@ -326,7 +326,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits until another pod than {@code former} leads. */
     String leaderOtherThan(String former) {
-        return eventually("somebody other than " + former + " leads", () -> names().stream()
+        return eventually("a member other than " + former + " leads", () -> names().stream()
                 .filter(pod -> !pod.equals(former))
                 .filter(pod -> ask(pod).filter(
                                 view -> view.ready() && view.role().equals("leader"))

@@ -30,18 +30,18 @@ final class TlsWriter implements AutoCloseable {
     private final String servers;
     private final String path;
     private final Supplier<ClientFiles> files;
-    private final boolean anewEachTime;
+    private final boolean reconnectsEachTime;
     private final Thread thread;
     private final AtomicInteger acknowledged = new AtomicInteger();
     private final AtomicInteger reconnects = new AtomicInteger();
     private final List<KeeperException> failures = new CopyOnWriteArrayList<>();
     private volatile boolean stopping;
 
-    private TlsWriter(String servers, String path, Supplier<ClientFiles> files, boolean anewEachTime) {
+    private TlsWriter(String servers, String path, Supplier<ClientFiles> files, boolean reconnectsEachTime) {
         this.servers = servers;
         this.path = path;
         this.files = files;
-        this.anewEachTime = anewEachTime;
+        this.reconnectsEachTime = reconnectsEachTime;
         this.thread = Thread.ofPlatform().daemon().name("writer-" + path).unstarted(this::write);
     }
 
@@ -51,7 +51,7 @@ final class TlsWriter implements AutoCloseable {
     }
 
     /** Opens a new connection for each write, with the current files. */
-    static TlsWriter comingAnew(String servers, String path, Supplier<ClientFiles> files) {
+    static TlsWriter reconnecting(String servers, String path, Supplier<ClientFiles> files) {
         return started(new TlsWriter(servers, path, files, true));
     }
 
@@ -97,7 +97,7 @@ final class TlsWriter implements AutoCloseable {
         try (ZooKeeper client = connect(servers, files.get(), lost)) {
             do {
                 writeNext(client);
-            } while (!stopping && !anewEachTime);
+            } while (!stopping && !reconnectsEachTime);
             writing.set(false);
         }
     }

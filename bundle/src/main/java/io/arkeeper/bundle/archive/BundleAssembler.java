@@ -7,12 +7,12 @@ import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.ImageName;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.LayoutWriter;
 import io.arkeeper.bundle.oci.LayoutWriter.DockerImage;
 import io.arkeeper.bundle.oci.LayoutWriter.PlainFile;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.MediaType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,7 +80,7 @@ final class BundleAssembler {
     private Descriptor chart(ChartPackage chart) throws IOException {
         Descriptor config = blobs.put(PartKind.CHART.type(), chart.config());
         Descriptor layer = blobs.put(CHART_LAYER, chart.packed(content.created()));
-        Manifest manifest = Manifest.image(config, List.of(layer), chart.annotations(content.created()));
+        ImageManifest manifest = ImageManifest.image(config, List.of(layer), chart.annotations(content.created()));
         return Part.described(
                 PartKind.CHART,
                 blobs.put(MediaType.IMAGE_MANIFEST, manifest.bytes()),
@@ -103,7 +103,7 @@ final class BundleAssembler {
     private DockerImage dockerImage() throws IOException {
         Descriptor first =
                 Index.read("the image", blobs.read(content.index())).manifests().getFirst();
-        return new DockerImage(content.name(), Manifest.read(first.digest().toString(), blobs.read(first)));
+        return new DockerImage(content.name(), ImageManifest.read(first.digest().toString(), blobs.read(first)));
     }
 
     private String getCli() throws IOException {

@@ -3,9 +3,9 @@ package io.arkeeper.bundle.archive;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.LayoutReader;
-import io.arkeeper.bundle.oci.Manifest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -166,7 +166,8 @@ public final class BundleFile implements AutoCloseable {
     /** The one layer of a part that is an artifact. */
     public Descriptor layer(PartKind kind) throws IOException {
         Part part = only(kind);
-        Manifest manifest = Manifest.read(file() + ": the manifest of " + kind, layout.read(part.descriptor()));
+        ImageManifest manifest =
+                ImageManifest.read(file() + ": the manifest of " + kind, layout.read(part.descriptor()));
         if (manifest.layers().size() != 1) {
             throw new BundleFailure(
                     BundleFailure.Kind.BAD_INPUT,

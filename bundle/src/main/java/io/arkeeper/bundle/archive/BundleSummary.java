@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.oci.ImageConfig;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.JsonWriter;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.sbom.Component;
 import io.arkeeper.bundle.sbom.Sbom;
@@ -110,7 +110,7 @@ public record BundleSummary(
         List<Image> images = new ArrayList<>();
         for (Descriptor one : bundle.platforms()) {
             String place = bundle.file() + ": " + one.digest();
-            Manifest manifest = Manifest.read(place, bundle.layout().read(one));
+            ImageManifest manifest = ImageManifest.read(place, bundle.layout().read(one));
             List<String> names = layerNames(bundle, manifest);
             List<LayerLine> layers = new ArrayList<>();
             for (Descriptor layer : manifest.layers()) {
@@ -126,7 +126,7 @@ public record BundleSummary(
     }
 
     /** The builder notes each layer's name in the history; a differential may have left the configuration out. */
-    private static List<String> layerNames(BundleFile bundle, Manifest manifest) throws IOException {
+    private static List<String> layerNames(BundleFile bundle, ImageManifest manifest) throws IOException {
         if (!bundle.layout().has(manifest.config().digest())) {
             return List.of();
         }

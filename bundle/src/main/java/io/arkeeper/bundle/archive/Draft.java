@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.LayoutWriter.PlainFile;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.MediaType;
 import io.arkeeper.bundle.trust.CosignSignature;
 import io.arkeeper.bundle.trust.Signer;
@@ -44,7 +44,7 @@ record Draft(BlobSource blobs, List<PlainFile> files, Lock lock, Descriptor lock
         static Artifact of(PartKind kind, Descriptor layer, String title) {
             Descriptor config = Descriptor.of(MediaType.EMPTY, EMPTY);
             SortedMap<String, String> titled = new TreeMap<>(Map.of("org.opencontainers.image.title", title));
-            byte[] manifest = new Manifest(
+            byte[] manifest = new ImageManifest(
                             Optional.of(kind.type()),
                             config,
                             List.of(layer.annotated(titled)),

@@ -4,8 +4,8 @@ import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
-import io.arkeeper.bundle.oci.Manifest;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -80,7 +80,7 @@ final class Inventory {
             }
         } else {
             byte[] bytes = document(kind, name + ", manifest", descriptor);
-            Manifest manifest = Manifest.read(place(name), bytes);
+            ImageManifest manifest = ImageManifest.read(place(name), bytes);
             put(new Item(kind, name + ", configuration", manifest.config(), false));
             int layers = manifest.layers().size();
             for (int i = 0; i < layers; i++) {

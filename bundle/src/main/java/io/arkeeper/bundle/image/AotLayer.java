@@ -29,7 +29,7 @@ final class AotLayer {
             FileTree tree = new FileTree().file(MemberFiles.AOT_CACHE.substring(1), Content.of(aot));
             return new LayerFiles(modified).write("aot", tree, blobs, false);
         } finally {
-            Commands.deleteTree(work);
+            Programs.deleteTree(work);
         }
     }
 

@@ -51,7 +51,7 @@ public final class AotTraining {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while training the AOT cache", e);
         } finally {
-            Commands.deleteTree(work);
+            Programs.deleteTree(work);
         }
     }
 

@@ -4,9 +4,9 @@ import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.ImageConfig;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.LayoutReader;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.Platform;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +29,7 @@ final class BaseImage {
     /** The base's layers, which are copied to {@code blobs}. */
     List<Layer> layers(BlobDirectory blobs) throws IOException {
         try (LayoutReader layout = LayoutReader.open(file)) {
-            Manifest manifest = manifest(layout, layout.root())
+            ImageManifest manifest = manifest(layout, layout.root())
                     .orElseThrow(() -> new BundleFailure(
                             BundleFailure.Kind.BAD_INPUT,
                             "%s has no image for %s; give a base for that platform".formatted(file, platform)));
@@ -69,16 +69,16 @@ final class BaseImage {
     }
 
     /** Searches nested indexes too; the platform is the one in the image's configuration. */
-    private Optional<Manifest> manifest(LayoutReader layout, Index index) throws IOException {
+    private Optional<ImageManifest> manifest(LayoutReader layout, Index index) throws IOException {
         for (Descriptor descriptor : index.manifests()) {
             String place = file + ": " + descriptor.digest();
             if (descriptor.mediaType().isIndex()) {
-                Optional<Manifest> found = manifest(layout, Index.read(place, layout.read(descriptor)));
+                Optional<ImageManifest> found = manifest(layout, Index.read(place, layout.read(descriptor)));
                 if (found.isPresent()) {
                     return found;
                 }
             } else if (descriptor.mediaType().isManifest()) {
-                Manifest manifest = Manifest.read(place, layout.read(descriptor));
+                ImageManifest manifest = ImageManifest.read(place, layout.read(descriptor));
                 boolean isImage = manifest.artifactType().isEmpty();
                 if (isImage && config(layout, manifest).platform().equals(platform)) {
                     return Optional.of(manifest);
@@ -88,7 +88,7 @@ final class BaseImage {
         return Optional.empty();
     }
 
-    private ImageConfig config(LayoutReader layout, Manifest manifest) throws IOException {
+    private ImageConfig config(LayoutReader layout, ImageManifest manifest) throws IOException {
         return ImageConfig.read(file + ": " + manifest.config().digest(), layout.read(manifest.config()));
     }
 }

@@ -134,7 +134,7 @@ public final class CommandDistribution {
             }
             return new LayerFiles(request.modified()).write("cli", tree, blobs, !request.aot());
         } finally {
-            Commands.deleteTree(work);
+            Programs.deleteTree(work);
         }
     }
 
@@ -174,7 +174,7 @@ public final class CommandDistribution {
                 jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
                 REHEARSAL,
                 stage.toString()));
-        Commands.run("training the AOT caches of the command", command, TIMEOUT);
+        Programs.run("training the AOT caches of the command", command, TIMEOUT);
         SortedMap<String, Path> caches = new TreeMap<>();
         for (String name : CACHES) {
             Path cache = stage.resolve(name);

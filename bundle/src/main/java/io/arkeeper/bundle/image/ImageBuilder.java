@@ -7,11 +7,11 @@ import io.arkeeper.bundle.image.ImageResult.PlatformImage;
 import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.ImageConfig;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.ImageName;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.LayoutWriter;
 import io.arkeeper.bundle.oci.LayoutWriter.DockerImage;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.MediaType;
 import io.arkeeper.bundle.oci.Platform;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class ImageBuilder {
         ImageResult result = builder.assemble();
         Descriptor forDocker = result.images().getFirst().manifest();
         DockerImage dockers = new DockerImage(
-                result.name(), Manifest.read(forDocker.digest().toString(), builder.blobs.read(forDocker)));
+                result.name(), ImageManifest.read(forDocker.digest().toString(), builder.blobs.read(forDocker)));
         Index root = new Index(List.of(LayoutWriter.named(result.index(), result.name())));
         try {
             new LayoutWriter(builder.blobs, builder.created).write(request.output(), root, Optional.of(dockers));
@@ -161,7 +161,7 @@ public final class ImageBuilder {
                                 Optional.of(created), "arkeeper image build: " + layer.name(), false))
                         .toList());
         Descriptor configDescriptor = blobs.put(MediaType.IMAGE_CONFIG, config.bytes());
-        Manifest manifest = Manifest.image(
+        ImageManifest manifest = ImageManifest.image(
                 configDescriptor, layers.stream().map(Layer::descriptor).toList(), labels(name));
         return blobs.put(MediaType.IMAGE_MANIFEST, manifest.bytes());
     }

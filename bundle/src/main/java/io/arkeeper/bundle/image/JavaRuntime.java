@@ -108,7 +108,7 @@ final class JavaRuntime {
             }
             return new LayerFiles(modified).write("java", tree, blobs, true);
         } finally {
-            Commands.deleteTree(work);
+            Programs.deleteTree(work);
         }
     }
 

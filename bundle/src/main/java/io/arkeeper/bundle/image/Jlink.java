@@ -63,7 +63,7 @@ final class Jlink {
                 "--output",
                 output.toString()));
         modulePath.ifPresent(path -> command.addAll(List.of("--module-path", path.toString())));
-        Commands.run("linking a Java runtime", command, TIMEOUT);
+        Programs.run("linking a Java runtime", command, TIMEOUT);
         // These are the CAs of the build machine; the trusted CAs are configured where the runtime is used.
         Files.deleteIfExists(output.resolve("lib/security/cacerts"));
     }

@@ -4,10 +4,10 @@ import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.ImageConfig;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.ImageName;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.LayoutWriter;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.oci.Reachable;
 import io.arkeeper.bundle.relocation.PushableContent;
@@ -32,9 +32,9 @@ final class ImageTar {
     private final ImageName name;
     private final Descriptor root;
     private final BlobSource blobs;
-    private final Manifest manifest;
+    private final ImageManifest manifest;
 
-    private ImageTar(ImageName name, Descriptor root, BlobSource blobs, Manifest manifest) {
+    private ImageTar(ImageName name, Descriptor root, BlobSource blobs, ImageManifest manifest) {
         this.name = name;
         this.root = root;
         this.blobs = blobs;
@@ -47,7 +47,7 @@ final class ImageTar {
         List<Platform> others = new ArrayList<>();
         for (Descriptor candidate : manifests(root, blobs)) {
             String document = candidate.digest().toString();
-            Manifest manifest = Manifest.read(document, blobs.read(candidate));
+            ImageManifest manifest = ImageManifest.read(document, blobs.read(candidate));
             Platform itsPlatform =
                     ImageConfig.read(document, blobs.read(manifest.config())).platform();
             if (itsPlatform.equals(platform)) {

@@ -152,7 +152,7 @@ public final class LayoutWriter {
     }
 
     /** The format for older versions of {@code docker load}: the paths of one image's parts. */
-    public record DockerImage(ImageName name, Manifest manifest) {
+    public record DockerImage(ImageName name, ImageManifest manifest) {
 
         byte[] bytes() {
             return JsonWriter.bytes(List.of(JsonWriter.object()

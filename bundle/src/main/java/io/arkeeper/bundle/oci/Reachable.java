@@ -26,7 +26,7 @@ public final class Reachable {
             if (next.mediaType().isIndex()) {
                 toVisit.addAll(Index.read(place, blobs.read(next)).manifests());
             } else if (next.mediaType().isManifest()) {
-                Manifest manifest = Manifest.read(place, blobs.read(next));
+                ImageManifest manifest = ImageManifest.read(place, blobs.read(next));
                 contents.putIfAbsent(manifest.config().digest(), manifest.config());
                 manifest.layers().forEach(layer -> contents.putIfAbsent(layer.digest(), layer));
             }

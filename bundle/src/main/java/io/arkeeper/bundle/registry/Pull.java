@@ -5,8 +5,8 @@ import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.oci.ImageConfig;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.MediaType;
 import io.arkeeper.bundle.oci.Platform;
 import java.io.IOException;
@@ -79,7 +79,7 @@ public final class Pull {
 
     private Platform configured(Registry.Stored image) throws IOException, InterruptedException {
         Descriptor config =
-                Manifest.read(image.digest().toString(), image.bytes()).config();
+                ImageManifest.read(image.digest().toString(), image.bytes()).config();
         blob(config);
         return ImageConfig.read(config.digest().toString(), blobs.read(config)).platform();
     }
@@ -110,7 +110,7 @@ public final class Pull {
     }
 
     private Descriptor manifest(Registry.Stored stored, MediaType mediaType) throws IOException, InterruptedException {
-        Manifest manifest = Manifest.read(stored.digest().toString(), stored.bytes());
+        ImageManifest manifest = ImageManifest.read(stored.digest().toString(), stored.bytes());
         blob(manifest.config());
         for (Descriptor layer : manifest.layers()) {
             blob(layer);

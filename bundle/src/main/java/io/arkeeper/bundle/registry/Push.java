@@ -4,8 +4,8 @@ import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
-import io.arkeeper.bundle.oci.Manifest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -255,7 +255,7 @@ public final class Push {
                     visit(child, repository, source, documents);
                 }
             } else {
-                Manifest manifest = Manifest.read(document.digest().toString(), bytes);
+                ImageManifest manifest = ImageManifest.read(document.digest().toString(), bytes);
                 add(manifest.config(), repository, source);
                 for (Descriptor layer : manifest.layers()) {
                     add(layer, repository, source);

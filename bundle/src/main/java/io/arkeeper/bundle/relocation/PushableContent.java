@@ -6,11 +6,11 @@ import io.arkeeper.bundle.archive.Part;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.ImageName;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.LayoutReader;
 import io.arkeeper.bundle.oci.LayoutWriter;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.trust.CosignSignature;
 import io.arkeeper.bundle.trust.Verifier;
 import java.io.IOException;
@@ -167,7 +167,7 @@ public record PushableContent(ImageName name, Artifact image, Optional<Artifact>
             if (next.mediaType().isIndex()) {
                 toVisit.addAll(Index.read(place, blobs.read(next)).manifests());
             } else {
-                Manifest manifest = Manifest.read(place, blobs.read(next));
+                ImageManifest manifest = ImageManifest.read(place, blobs.read(next));
                 needed.add(manifest.config().digest());
                 manifest.layers().forEach(layer -> needed.add(layer.digest()));
             }

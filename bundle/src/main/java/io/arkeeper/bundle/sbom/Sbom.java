@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.JsonObject;
 import io.arkeeper.bundle.oci.JsonWriter;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.Platform;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +51,7 @@ public record Sbom(List<Component> components) {
             String place = "image " + image.platform().map(Platform::toString).orElse("");
             LayerScan scan = new LayerScan(
                     catalog, debs, image.platform().map(javaVersions::get).orElse("unknown"), place.strip());
-            for (Descriptor layer : Manifest.read(place, blobs.read(image)).layers()) {
+            for (Descriptor layer : ImageManifest.read(place, blobs.read(image)).layers()) {
                 scan(scan, blobs, layer);
             }
             scan.components().forEach(component -> add(together, component));

@@ -3,8 +3,8 @@ package io.arkeeper.bundle.serve;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.relocation.Artifact;
 import io.arkeeper.bundle.relocation.PushableContent;
 import java.io.IOException;
@@ -71,7 +71,7 @@ public final class Catalog {
                     take(child, source);
                 }
             } else {
-                Manifest manifest = Manifest.read(place, bytes);
+                ImageManifest manifest = ImageManifest.read(place, bytes);
                 blobs.put(manifest.config().digest(), manifest.config().size());
                 manifest.layers().forEach(layer -> blobs.put(layer.digest(), layer.size()));
             }

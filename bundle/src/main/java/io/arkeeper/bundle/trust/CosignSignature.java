@@ -3,9 +3,9 @@ package io.arkeeper.bundle.trust;
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.JsonObject;
 import io.arkeeper.bundle.oci.JsonWriter;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.MediaType;
 import java.io.IOException;
 import java.util.Base64;
@@ -49,7 +49,7 @@ public final class CosignSignature {
         Descriptor layer = Descriptor.of(SIMPLE_SIGNING, payload).annotated(annotations);
         byte[] config = config(layer.digest());
         Descriptor configBlob = Descriptor.of(MediaType.IMAGE_CONFIG, config);
-        byte[] manifest = Manifest.image(configBlob, List.of(layer), Collections.emptySortedMap())
+        byte[] manifest = ImageManifest.image(configBlob, List.of(layer), Collections.emptySortedMap())
                 .bytes();
         Descriptor manifestBlob = Descriptor.of(MediaType.IMAGE_MANIFEST, manifest);
         Map<Digest, byte[]> blobs = new LinkedHashMap<>();
@@ -71,7 +71,7 @@ public final class CosignSignature {
     /** Whether one of the payloads was signed with the verifier's key and has this digest. */
     public static boolean holds(Verifier verifier, BlobSource source, Descriptor signature, Digest signed)
             throws IOException {
-        Manifest manifest = Manifest.read(signature.digest().toString(), source.read(signature));
+        ImageManifest manifest = ImageManifest.read(signature.digest().toString(), source.read(signature));
         for (Descriptor layer : manifest.layers()) {
             Optional<byte[]> bytes = decoded(layer.annotations().get(SIGNATURE));
             if (layer.mediaType().equals(SIMPLE_SIGNING) && bytes.isPresent()) {

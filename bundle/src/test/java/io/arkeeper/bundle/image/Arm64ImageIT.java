@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.bundle.oci.ImageConfig;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.LayoutReader;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.testing.Tool;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class Arm64ImageIT {
     @AfterEach
     void stop() throws IOException {
         processes.forEach(process -> process.destroyForcibly().onExit().join());
-        Commands.deleteTree(directory.resolve("root")); // JUnit would warn of each link in it
+        Programs.deleteTree(directory.resolve("root")); // JUnit would warn of each link in it
     }
 
     @Test
@@ -92,7 +92,7 @@ final class Arm64ImageIT {
         Files.setPosixFilePermissions(root.resolve("var/lib/zookeeper"), PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.setPosixFilePermissions(root.resolve("tmp"), PosixFilePermissions.fromString("rwxrwxrwx"));
         try (LayoutReader layout = LayoutReader.open(built.file())) {
-            Manifest manifest = Manifest.read("manifest", layout.read(image.manifest()));
+            ImageManifest manifest = ImageManifest.read("manifest", layout.read(image.manifest()));
             return ImageConfig.read("config", layout.read(manifest.config()));
         }
     }

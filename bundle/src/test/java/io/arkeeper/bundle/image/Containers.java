@@ -96,7 +96,7 @@ final class Containers implements AutoCloseable {
     String exec(int ordinal, String... command) throws IOException {
         List<String> all = new ArrayList<>(List.of("runc", "exec", prefix + ordinal));
         all.addAll(List.of(command));
-        return Commands.run(String.join(" ", command), all, TIMEOUT);
+        return Programs.run(String.join(" ", command), all, TIMEOUT);
     }
 
     void stop(int ordinal) throws IOException {
@@ -104,7 +104,7 @@ final class Containers implements AutoCloseable {
     }
 
     boolean isRunning(int ordinal) throws IOException {
-        return Commands.run("runc state", List.of("runc", "state", prefix + ordinal), TIMEOUT)
+        return Programs.run("runc state", List.of("runc", "state", prefix + ordinal), TIMEOUT)
                 .contains("\"running\"");
     }
 
@@ -199,7 +199,7 @@ final class Containers implements AutoCloseable {
     }
 
     private static void run(String... command) throws IOException {
-        Commands.run(command[0], List.of(command), TIMEOUT);
+        Programs.run(command[0], List.of(command), TIMEOUT);
     }
 
     private static void quietly(String... command) {

@@ -8,10 +8,10 @@ import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.image.ImageResult.PlatformImage;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.oci.ImageConfig;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.JsonObject;
 import io.arkeeper.bundle.oci.LayoutReader;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.testing.Tool;
 import java.io.IOException;
@@ -142,7 +142,7 @@ class ImageIT {
     @Test
     void theLinkedModulesAreThoseTheJarsNeed() throws IOException {
         Path lib = MEMBER.resolve("lib");
-        String printed = Commands.run(
+        String printed = Programs.run(
                 "jdeps",
                 Stream.concat(
                                 Stream.of(
@@ -287,8 +287,8 @@ class ImageIT {
     private ImageConfig config() throws IOException {
         try (LayoutReader layout = LayoutReader.open(image.file())) {
             Index index = Index.read("index", layout.read(image.index()));
-            Manifest manifest =
-                    Manifest.read("manifest", layout.read(index.manifests().getFirst()));
+            ImageManifest manifest =
+                    ImageManifest.read("manifest", layout.read(index.manifests().getFirst()));
             return ImageConfig.read("config", layout.read(manifest.config()));
         }
     }
@@ -323,7 +323,7 @@ class ImageIT {
     }
 
     private static String tool(String... command) throws IOException {
-        return Commands.run(String.join(" ", command), List.of(command), TIMEOUT);
+        return Programs.run(String.join(" ", command), List.of(command), TIMEOUT);
     }
 
     private static boolean succeeds(String... command) {

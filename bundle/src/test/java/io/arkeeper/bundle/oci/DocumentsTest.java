@@ -18,7 +18,7 @@ class DocumentsTest {
 
     @Test
     void aManifestIsWrittenWithSortedNamesAndWithoutAbsentValues() {
-        Manifest manifest = Manifest.image(CONFIG, List.of(LAYER), new TreeMap<>());
+        ImageManifest manifest = ImageManifest.image(CONFIG, List.of(LAYER), new TreeMap<>());
 
         assertThat(new String(manifest.bytes(), UTF_8))
                 .isEqualTo(

@@ -31,7 +31,7 @@ class LayoutTest {
 
     private BlobDirectory blobs;
     private Descriptor layer;
-    private Manifest manifest;
+    private ImageManifest manifest;
     private Index root;
 
     @BeforeEach
@@ -39,7 +39,7 @@ class LayoutTest {
         blobs = new BlobDirectory(directory.resolve("blobs"));
         layer = blobs.put(MediaType.LAYER_GZIP, "the layer".getBytes(UTF_8));
         Descriptor config = blobs.put(MediaType.IMAGE_CONFIG, "{}".getBytes(UTF_8));
-        manifest = Manifest.image(config, List.of(layer), new TreeMap<>());
+        manifest = ImageManifest.image(config, List.of(layer), new TreeMap<>());
         Descriptor described = blobs.put(MediaType.IMAGE_MANIFEST, manifest.bytes());
         Index index = new Index(List.of(described.on(Platform.LINUX_AMD64)));
         root = new Index(List.of(LayoutWriter.named(blobs.put(MediaType.IMAGE_INDEX, index.bytes()), NAME)));

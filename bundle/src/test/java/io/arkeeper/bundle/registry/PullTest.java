@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Descriptor;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.Index;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.MediaType;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.testing.FakeRegistry;
@@ -58,7 +58,7 @@ final class PullTest {
         assertThat(found.manifests()).containsExactly(image.manifests().getFirst());
         Descriptor only = found.manifests().getFirst();
         pulled.verify(only);
-        Manifest manifest = Manifest.read("manifest", pulled.read(only));
+        ImageManifest manifest = ImageManifest.read("manifest", pulled.read(only));
         pulled.verify(manifest.config());
         for (Descriptor layer : manifest.layers()) {
             pulled.verify(layer);

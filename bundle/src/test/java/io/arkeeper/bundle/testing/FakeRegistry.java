@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
-import io.arkeeper.bundle.oci.Manifest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -121,7 +121,7 @@ public final class FakeRegistry implements AutoCloseable {
         for (Descriptor each : image.manifests()) {
             byte[] bytes = image.blobs().read(each);
             putManifest(repository, each.digest().toString(), each, bytes);
-            Manifest manifest = Manifest.read("manifest", bytes);
+            ImageManifest manifest = ImageManifest.read("manifest", bytes);
             putBlob(repository, image.blobs().read(manifest.config()));
             for (Descriptor layer : manifest.layers()) {
                 putBlob(repository, image.blobs().read(layer));

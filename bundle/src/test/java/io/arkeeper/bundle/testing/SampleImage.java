@@ -6,10 +6,10 @@ import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.oci.ImageConfig;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.ImageName;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.LayoutWriter;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.MediaType;
 import io.arkeeper.bundle.oci.Platform;
 import java.io.ByteArrayOutputStream;
@@ -112,7 +112,7 @@ public final class SampleImage {
                 contents,
                 List.of());
         Descriptor configBlob = blobs.put(MediaType.IMAGE_CONFIG, config.bytes());
-        Manifest manifest = Manifest.image(configBlob, layers, Collections.emptySortedMap());
+        ImageManifest manifest = ImageManifest.image(configBlob, layers, Collections.emptySortedMap());
         return blobs.put(MediaType.IMAGE_MANIFEST, manifest.bytes()).on(platform);
     }
 
@@ -134,11 +134,11 @@ public final class SampleImage {
 
     /** The index of the same image, but with a wrong size for a layer in the manifest. */
     public Descriptor indexWithWrongSize(long difference) throws IOException {
-        Manifest original = Manifest.read("manifest", blobs.read(manifests.getFirst()));
+        ImageManifest original = ImageManifest.read("manifest", blobs.read(manifests.getFirst()));
         List<Descriptor> wrong = new ArrayList<>(original.layers());
         Descriptor last = wrong.removeLast();
         wrong.add(new Descriptor(last.mediaType(), last.digest(), last.size() + difference));
-        Manifest manifest = Manifest.image(original.config(), wrong, original.annotations());
+        ImageManifest manifest = ImageManifest.image(original.config(), wrong, original.annotations());
         Descriptor described = blobs.put(MediaType.IMAGE_MANIFEST, manifest.bytes());
         return blobs.put(MediaType.IMAGE_INDEX, new Index(List.of(described.on(Platform.LINUX_AMD64))).bytes());
     }

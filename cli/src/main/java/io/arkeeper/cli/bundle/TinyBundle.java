@@ -8,9 +8,9 @@ import io.arkeeper.bundle.archive.BundleWriter;
 import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.ImageName;
 import io.arkeeper.bundle.oci.Index;
-import io.arkeeper.bundle.oci.Manifest;
 import io.arkeeper.bundle.oci.MediaType;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.registry.Push;
@@ -91,7 +91,8 @@ public final class TinyBundle {
                 MediaType.IMAGE_CONFIG, """
                 {"architecture":"amd64","os":"linux","config":{},"rootfs":{"type":"layers","diff_ids":["%s"]},
                  "history":[{"created_by":"arkeeper image build: base"}]}""".formatted(Digest.of(layer)).getBytes(UTF_8));
-        Manifest manifest = Manifest.image(config, List.of(blobs.put(MediaType.LAYER_GZIP, layer)), new TreeMap<>());
+        ImageManifest manifest =
+                ImageManifest.image(config, List.of(blobs.put(MediaType.LAYER_GZIP, layer)), new TreeMap<>());
         Descriptor described = blobs.put(MediaType.IMAGE_MANIFEST, manifest.bytes());
         return blobs.put(MediaType.IMAGE_INDEX, new Index(List.of(described.on(Platform.LINUX_AMD64))).bytes());
     }

@@ -6,7 +6,7 @@ import io.arkeeper.cli.local.EnsembleHealth;
 import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.ProcessId;
-import io.arkeeper.cli.status.Members;
+import io.arkeeper.cli.status.LocalMembers;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +27,7 @@ public final class LocalDrillTarget implements DrillTarget {
     @Override
     public State state() {
         Instance now = instance();
-        Map<String, MemberReport> members = Members.ask(now);
+        Map<String, MemberReport> members = LocalMembers.ask(now);
         return new State(
                 now.pods().stream().map(LocalDrillTarget::memberPod).toList(),
                 members,

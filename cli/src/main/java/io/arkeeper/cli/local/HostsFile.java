@@ -38,7 +38,7 @@ public final class HostsFile {
     /**
      * The file's text.
      *
-     * @param addresses by pod, in the order in which they are to be answered
+     * @param addresses by pod, in the order of the answers
      * @param machine this machine's own name, which programs look up for their logs
      */
     static String text(RenderedRelease release, String clusterDomain, Map<String, String> addresses, String machine) {

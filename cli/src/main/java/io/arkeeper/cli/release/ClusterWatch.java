@@ -56,7 +56,7 @@ final class ClusterWatch {
     }
 
     /** Until all members are ready and a write was acknowledged; the write is tried as soon as there is a quorum. */
-    int untilItServes(Duration patience) throws InterruptedException {
+    int untilItServes(Duration timeout) throws InterruptedException {
         Stopwatch waiting = Stopwatch.sinceNow();
         LiveLines lines = new LiveLines(out, cli.isTerminal(), stopwatch);
         Optional<CompletableFuture<Written>> write = Optional.empty();
@@ -77,8 +77,8 @@ final class ClusterWatch {
                 write = Optional.empty(); // the leader may have changed
             }
             failIfOneCannotStart(now, conditions);
-            if (waiting.elapsed().compareTo(patience) > 0) {
-                throw tooLate(now, patience);
+            if (waiting.elapsed().compareTo(timeout) > 0) {
+                throw tooLate(now, timeout);
             }
             Thread.sleep(POLL_INTERVAL);
         }
@@ -169,7 +169,7 @@ final class ClusterWatch {
         }
     }
 
-    private CommandFailure tooLate(EnsembleSnapshot now, Duration patience) {
+    private CommandFailure tooLate(EnsembleSnapshot now, Duration timeout) {
         List<String> notReady = now.conditions().stream()
                 .filter(condition -> !(condition instanceof Serves))
                 .map(ClusterWatch::line)
@@ -178,7 +178,7 @@ final class ClusterWatch {
         membership(now).ifPresent(sentences::add);
         sentences.add(
                 "not all members were ready within %d s; run '%s' to see what to do, then run the same command again to continue"
-                        .formatted(patience.toSeconds(), line("doctor")));
+                        .formatted(timeout.toSeconds(), line("doctor")));
         return new CommandFailure(ExitCode.TOO_LATE, sentences);
     }
 

@@ -99,7 +99,7 @@ final class LocalStatus {
                 .filter(pod -> pod.isReady() && runs(pod) && !answers.containsKey(pod.pod()))
                 .map(PodStatus::pod)
                 .toList();
-        return new UnansweredVoters(silent, instance.pods().size(), Members.TIMEOUT);
+        return new UnansweredVoters(silent, instance.pods().size(), LocalMembers.TIMEOUT);
     }
 
     /** A member that is recorded as ready may have been killed together with the supervisor. */

@@ -121,8 +121,8 @@ public final class StatusCommand extends ReleaseCommand {
     }
 
     private StatusReport running(Instance instance) {
-        Map<String, MemberReport> answers = Members.ask(instance);
-        return LocalStatus.running(instance, directory(), answers, Members.membership(instance, answers));
+        Map<String, MemberReport> answers = LocalMembers.ask(instance);
+        return LocalStatus.running(instance, directory(), answers, LocalMembers.membership(instance, answers));
     }
 
     private InstanceDirectory directory() {

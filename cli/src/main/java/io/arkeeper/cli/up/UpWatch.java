@@ -11,7 +11,7 @@ import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.InstanceDirectory;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.pod.PodState;
-import io.arkeeper.cli.status.Members;
+import io.arkeeper.cli.status.LocalMembers;
 import io.arkeeper.cli.terminal.Progress;
 import io.arkeeper.cli.terminal.Stopwatch;
 import java.io.PrintWriter;
@@ -148,7 +148,7 @@ final class UpWatch {
         progress.settle();
         Instance instance = instance().orElseThrow();
         Installation installation = cli.installation();
-        EnsembleHealth health = EnsembleHealth.of(Members.ask(instance).values(), instance.servers());
+        EnsembleHealth health = EnsembleHealth.of(LocalMembers.ask(instance).values(), instance.servers());
         out.printf("%n%s (%s)%n%n", health.sentence(), stopwatch);
         instance.secureConnectString()
                 .ifPresentOrElse(this::showHowToConnectWithTls, () -> showHowToConnect("", instance.connectString()));

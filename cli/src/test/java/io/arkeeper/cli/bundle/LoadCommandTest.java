@@ -3,7 +3,7 @@ package io.arkeeper.cli.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.bundle.testing.SampleBundle;
-import io.arkeeper.cli.FarSideRun;
+import io.arkeeper.cli.OfflineRun;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ final class LoadCommandTest {
         Path folder = directory.resolve("images");
 
         assertThat(run(file.toString(), "--into=k3s", "--images-dir=" + folder))
-                .isEqualTo(new FarSideRun(0, """
+                .isEqualTo(new OfflineRun(0, """
                         wrote %s/arkeeper-zookeeper-3.9.6-0.1.0.tar
                         arkeeper/zookeeper:3.9.6-0.1.0 is in k3s; k3s imports it at the next start of its service
                         """.formatted(folder), ""));
@@ -40,9 +40,9 @@ final class LoadCommandTest {
         assertThat(run("--help").out()).contains("k3s, rke2, containerd, docker, podman");
     }
 
-    private FarSideRun run(String... options) {
+    private OfflineRun run(String... options) {
         List<String> arguments = new java.util.ArrayList<>(List.of("load"));
         arguments.addAll(List.of(options));
-        return FarSideRun.of(Map.of(), directory, InputStream.nullInputStream(), arguments);
+        return OfflineRun.of(Map.of(), directory, InputStream.nullInputStream(), arguments);
     }
 }

@@ -8,7 +8,7 @@ import io.arkeeper.bundle.testing.FakeRegistry;
 import io.arkeeper.bundle.testing.SampleBundle;
 import io.arkeeper.bundle.testing.SampleImage;
 import io.arkeeper.bundle.trust.Verifier;
-import io.arkeeper.cli.FarSideRun;
+import io.arkeeper.cli.OfflineRun;
 import io.arkeeper.testing.TestAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class PushCommandTest {
 
     @Test
     void imageChartAndSignaturesArriveAndTheValuesSayWhere() throws Exception {
-        FarSideRun run = push(sample.signed("a.ark"), registry.host() + "/platform", "--pull-secret=pull");
+        OfflineRun run = push(sample.signed("a.ark"), registry.host() + "/platform", "--pull-secret=pull");
 
         assertThat(run.err()).isEmpty();
         assertThat(run.exitCode()).isZero();
@@ -89,7 +89,7 @@ final class PushCommandTest {
 
     @Test
     void anImageAloneCanBePushed() throws Exception {
-        FarSideRun run = push(sample.image().writeTo(directory.resolve("image.tar")), registry.host());
+        OfflineRun run = push(sample.image().writeTo(directory.resolve("image.tar")), registry.host());
 
         assertThat(run.exitCode()).isZero();
         assertThat(run.out()).contains("Next: helm install NAME CHART -f " + values);
@@ -112,7 +112,7 @@ final class PushCommandTest {
 
     @Test
     void eventsForPrograms() throws Exception {
-        FarSideRun run = push(sample.signed("a.ark"), registry.host(), "--output=json");
+        OfflineRun run = push(sample.signed("a.ark"), registry.host(), "--output=json");
 
         List<String> lines = run.out().lines().toList();
         assertThat(lines).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
@@ -129,7 +129,7 @@ final class PushCommandTest {
                         .exitCode())
                 .isZero();
         registry.clearRequests();
-        FarSideRun unsigned = push(sample.unsigned("b.ark"), registry.host(), "--verify-key=" + key);
+        OfflineRun unsigned = push(sample.unsigned("b.ark"), registry.host(), "--verify-key=" + key);
 
         assertThat(unsigned.exitCode()).isEqualTo(11);
         assertThat(unsigned.err())
@@ -171,7 +171,7 @@ final class PushCommandTest {
         // statuses with retries are tested in the library, because they take longer
         registry.play(exchange -> writes(exchange) && FakeRegistry.answer(exchange, status == 500 ? 501 : status, ""));
 
-        FarSideRun run = push(sample.unsigned("a.ark"), registry.host());
+        OfflineRun run = push(sample.unsigned("a.ark"), registry.host());
 
         assertThat(run.exitCode()).isEqualTo(exitCode);
         assertThat(run.err())
@@ -197,10 +197,10 @@ final class PushCommandTest {
             assertThat(push(file, "https://" + good.host(), "--ca-file=" + trusted)
                             .exitCode())
                     .isZero();
-            FarSideRun unknown = push(file, "https://" + good.host());
+            OfflineRun unknown = push(file, "https://" + good.host());
             assertThat(unknown.exitCode()).isEqualTo(13);
             assertThat(unknown.err()).contains("its certificate is not signed by a trusted CA");
-            FarSideRun tooOld = push(file, "https://" + expired.host(), "--ca-file=" + trusted);
+            OfflineRun tooOld = push(file, "https://" + expired.host(), "--ca-file=" + trusted);
             assertThat(tooOld.exitCode()).isEqualTo(13);
             assertThat(tooOld.err()).contains("its certificate has expired");
         }
@@ -210,7 +210,7 @@ final class PushCommandTest {
     void valuesThatCannotBeWrittenAreReportedFirst() throws Exception {
         values = directory.resolve("missing/values.yaml");
 
-        FarSideRun run = push(sample.unsigned("a.ark"), registry.host());
+        OfflineRun run = push(sample.unsigned("a.ark"), registry.host());
 
         assertThat(run.exitCode()).isEqualTo(7);
         assertThat(run.err())
@@ -224,7 +224,7 @@ final class PushCommandTest {
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, java.util.Arrays.copyOf(bytes, bytes.length / 2));
 
-        FarSideRun run = push(file, registry.host());
+        OfflineRun run = push(file, registry.host());
 
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err())
@@ -239,7 +239,7 @@ final class PushCommandTest {
 
     @Test
     void httpNeedsTheOption() throws Exception {
-        FarSideRun run = push(sample.unsigned("a.ark"), "http://registry.example.com");
+        OfflineRun run = push(sample.unsigned("a.ark"), "http://registry.example.com");
 
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err())
@@ -247,15 +247,15 @@ final class PushCommandTest {
                         "error: registry is 'http://registry.example.com', expected https: only loopback is used without TLS; give --plain-http to allow it\n");
     }
 
-    private FarSideRun push(Path file, String... arguments) throws IOException {
+    private OfflineRun push(Path file, String... arguments) throws IOException {
         return pushTyping("", file, arguments);
     }
 
-    private FarSideRun pushTyping(String typed, Path file, String... arguments) throws IOException {
+    private OfflineRun pushTyping(String typed, Path file, String... arguments) throws IOException {
         List<String> all = new ArrayList<>(List.of("push", file.toString()));
         all.addAll(List.of(arguments));
         all.add("--values-out=" + values);
-        return FarSideRun.of(
+        return OfflineRun.of(
                 Map.of("DOCKER_CONFIG", directory.resolve("docker").toString()),
                 directory.resolve("state"),
                 new ByteArrayInputStream(typed.getBytes(UTF_8)),

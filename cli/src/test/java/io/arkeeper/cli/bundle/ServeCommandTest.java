@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.arkeeper.bundle.testing.SampleBundle;
 import io.arkeeper.bundle.trust.P256;
 import io.arkeeper.bundle.trust.Verifier;
-import io.arkeeper.cli.FarSideRun;
+import io.arkeeper.cli.OfflineRun;
 import java.io.InputStream;
 import java.io.StringWriter;
 import java.net.URI;
@@ -37,7 +37,7 @@ final class ServeCommandTest {
     void itServesUntilItIsStopped() throws Exception {
         Path file = SampleBundle.in(directory).signed("a.ark");
         StringWriter out = new StringWriter();
-        CompletableFuture<FarSideRun> ended = new CompletableFuture<>();
+        CompletableFuture<OfflineRun> ended = new CompletableFuture<>();
         Thread thread = Thread.ofVirtual()
                 .start(() -> ended.complete(
                         run(out, file.toString(), "--listen=127.0.0.1:0", "--plain-http", "--token-file=" + token())));
@@ -62,7 +62,7 @@ final class ServeCommandTest {
             thread.interrupt();
         }
         assertThat(ended.get())
-                .extracting(FarSideRun::exitCode, FarSideRun::err)
+                .extracting(OfflineRun::exitCode, OfflineRun::err)
                 .containsExactly(0, "");
         assertThat(out.toString())
                 .contains("127.0.0.1 GET /v2/arkeeper/zookeeper/tags/list 401 ")
@@ -76,7 +76,7 @@ final class ServeCommandTest {
 
         assertThat(run(file, "--listen=0.0.0.0:0", "--plain-http"))
                 .isEqualTo(
-                        new FarSideRun(
+                        new OfflineRun(
                                 2,
                                 "",
                                 "error: --listen is '0.0.0.0:0', expected loopback with --plain-http: without TLS, others on the network could change the image; leave out --plain-http\n"));
@@ -89,7 +89,7 @@ final class ServeCommandTest {
                 directory.resolve("other.pub"),
                 Verifier.text(P256.generate(new SecureRandom()).getPublic()));
 
-        FarSideRun run = run(file, "--listen=127.0.0.1:0", "--plain-http", "--verify-key=" + key);
+        OfflineRun run = run(file, "--listen=127.0.0.1:0", "--plain-http", "--verify-key=" + key);
 
         assertThat(run.exitCode()).isEqualTo(11);
         assertThat(run.err()).contains("has no signature of the key in " + key);
@@ -121,16 +121,16 @@ final class ServeCommandTest {
                 .startsWith("error: the token is empty; leave out the option to serve every client\n");
     }
 
-    private FarSideRun run(Path file, String... options) {
+    private OfflineRun run(Path file, String... options) {
         List<String> arguments = new ArrayList<>(List.of(file.toString()));
         arguments.addAll(List.of(options));
         return run(new StringWriter(), arguments.toArray(String[]::new));
     }
 
-    private FarSideRun run(StringWriter out, String... options) {
+    private OfflineRun run(StringWriter out, String... options) {
         List<String> arguments = new ArrayList<>(List.of("serve"));
         arguments.addAll(List.of(options));
-        return FarSideRun.of(out, Map.of(), directory, InputStream.nullInputStream(), arguments);
+        return OfflineRun.of(out, Map.of(), directory, InputStream.nullInputStream(), arguments);
     }
 
     private Path token() {

@@ -63,7 +63,7 @@ final class EnsembleHealthTest {
     }
 
     @Test
-    void ofTwoThatClaimToLeadTheLaterEpochIsBelieved() {
+    void ofTwoLeadersTheLaterEpochCounts() {
         assertThat(sentence(3, Views.leads(3, 3), Views.leads(2, 3, 7), Views.follows(1, 3)))
                 .startsWith("myzk-zookeeper-1 leads in epoch 7");
     }

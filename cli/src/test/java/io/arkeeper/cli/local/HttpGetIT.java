@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class HttpGetIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private HttpServer server;
 
@@ -49,12 +49,12 @@ final class HttpGetIT {
     }
 
     private String kept() {
-        return HttpGet.keepingConnection("127.0.0.1", server.getAddress().getPort(), "/", PATIENCE)
+        return HttpGet.keepingConnection("127.0.0.1", server.getAddress().getPort(), "/", TIMEOUT)
                 .body();
     }
 
     private String once() {
-        return HttpGet.from("127.0.0.1", server.getAddress().getPort(), "/", PATIENCE)
+        return HttpGet.from("127.0.0.1", server.getAddress().getPort(), "/", TIMEOUT)
                 .body();
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real processes with fake members: deleted, killed, paused and cut off from DNS. */
 final class LocalEnsembleIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String FIRST = "myzk-zookeeper-0";
     private static final String LAST = "myzk-zookeeper-2";
 
@@ -48,11 +48,11 @@ final class LocalEnsembleIT {
     }
 
     private void startAndAwait(String... assignments) throws IOException {
-        start(assignments).awaitReady(PATIENCE);
+        start(assignments).awaitReady(TIMEOUT);
     }
 
     private void await(String what, String pod, Predicate<PodStatus> expectation) {
-        ensemble.await(what, PATIENCE, all -> expectation.test(ensemble.status(pod)));
+        ensemble.await(what, TIMEOUT, all -> expectation.test(ensemble.status(pod)));
     }
 
     private long pid(String pod) {
@@ -96,7 +96,7 @@ final class LocalEnsembleIT {
 
         ensemble.stop(FIRST);
         ensemble.start(FIRST);
-        ensemble.awaitReady(PATIENCE);
+        ensemble.awaitReady(TIMEOUT);
 
         assertThat(pid(FIRST)).isNotEqualTo(before);
         assertThat(ensemble.status(FIRST).restarts()).isZero();
@@ -123,7 +123,7 @@ final class LocalEnsembleIT {
 
         ensemble.status(FIRST).process().orElseThrow().kill();
         await("restarted", FIRST, pod -> pod.restarts() > 0);
-        ensemble.awaitReady(PATIENCE);
+        ensemble.awaitReady(TIMEOUT);
 
         assertThat(ensemble.status(FIRST).restarts()).isEqualTo(1);
         assertThat(ensemble.status(FIRST).lastExit()).hasValue(137);
@@ -137,7 +137,7 @@ final class LocalEnsembleIT {
         signal(FIRST, "-STOP");
         await("not ready", FIRST, pod -> !pod.isReady());
         signal(FIRST, "-CONT");
-        ensemble.awaitReady(PATIENCE);
+        ensemble.awaitReady(TIMEOUT);
     }
 
     @Test
@@ -147,7 +147,7 @@ final class LocalEnsembleIT {
         Files.createFile(ensemble.directory().podVolume(FIRST, "tmp").resolve("sick"));
         await("started again", FIRST, pod -> pod.restarts() == 1);
 
-        ensemble.awaitReady(PATIENCE);
+        ensemble.awaitReady(TIMEOUT);
     }
 
     @Test
@@ -157,7 +157,7 @@ final class LocalEnsembleIT {
         ensemble.stop(FIRST);
         ensemble.start(FIRST);
         await("killed", FIRST, pod -> pod.lastExit().equals(OptionalInt.of(137)));
-        ensemble.awaitReady(PATIENCE);
+        ensemble.awaitReady(TIMEOUT);
 
         assertThat(ensemble.status(FIRST).restarts()).isZero();
     }
@@ -180,9 +180,9 @@ final class LocalEnsembleIT {
         Path hosts = ensemble.directory().hosts();
         String names = Files.readString(hosts);
         AtomicFile.write(hosts, "");
-        ensemble.await("no pod is ready", PATIENCE, all -> all.stream().noneMatch(PodStatus::isReady));
+        ensemble.await("no pod is ready", TIMEOUT, all -> all.stream().noneMatch(PodStatus::isReady));
         AtomicFile.write(hosts, names);
-        ensemble.awaitReady(PATIENCE);
+        ensemble.awaitReady(TIMEOUT);
     }
 
     @Test

@@ -98,11 +98,12 @@ final class StateHomeTest {
 
     @Test
     void aNewEnsembleGoesWhereItsPortsAreFree() throws IOException {
-        Subnet wished = state().subnetFor(Releases.of("myzk", 3));
-        try (ServerSocket other = new ServerSocket(8081, 1, InetAddress.ofLiteral(wished.address(new MemberId(1))))) {
+        Subnet preferred = state().subnetFor(Releases.of("myzk", 3));
+        try (ServerSocket other =
+                new ServerSocket(8081, 1, InetAddress.ofLiteral(preferred.address(new MemberId(1))))) {
             assertThat(other.isBound()).isTrue();
 
-            assertThat(state().subnetFor(Releases.of("myzk", 3))).isNotEqualTo(wished);
+            assertThat(state().subnetFor(Releases.of("myzk", 3))).isNotEqualTo(preferred);
         }
     }
 }

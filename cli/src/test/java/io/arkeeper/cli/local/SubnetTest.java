@@ -39,7 +39,7 @@ final class SubnetTest {
     }
 
     @Test
-    void itIsNeverTheOneEverybodyUses() {
+    void neverContainsLocalhost() {
         assertThat(Subnet.choose("myzk", Set.of(), subnet -> subnet.x() < 1 || subnet.x() > 254))
                 .isEmpty();
     }

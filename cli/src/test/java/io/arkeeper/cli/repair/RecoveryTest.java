@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.cli.status.Members;
+import io.arkeeper.cli.status.LocalMembers;
 import io.arkeeper.core.recovery.DiskReport.Empty;
 import io.arkeeper.core.recovery.DiskReport.Holds;
 import io.arkeeper.core.recovery.DiskReport.Silent;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class RecoveryTest {
 
     /** Five members: their reports, the requests they received, and the effects. */
-    private static final class Members implements MemberClient {
+    private static final class LocalMembers implements MemberClient {
 
         private final Map<String, String> contents = new TreeMap<>();
         private final Map<String, String> disks = new TreeMap<>();
@@ -32,13 +32,13 @@ final class RecoveryTest {
         private String leader = "";
         private String refusing = "";
 
-        Members() {
+        LocalMembers() {
             for (int ordinal = 0; ordinal < 5; ordinal++) {
                 contents.put("zk-" + ordinal, "AWAITING_SYNC");
             }
         }
 
-        Members holding(String pod, int epoch, String zxid) {
+        LocalMembers holding(String pod, int epoch, String zxid) {
             contents.put(pod, "DATA");
             disks.put(pod, """
                     {"starts":true,"acceptedEpoch":%d,"currentEpoch":%d,"restorable":"%s","seen":"%s",
@@ -61,7 +61,7 @@ final class RecoveryTest {
         }
 
         @Override
-        public HttpGet.Answer ask(String pod, String path, Duration patience) {
+        public HttpGet.Answer ask(String pod, String path, Duration timeout) {
             if (contents.get(pod).isEmpty()) {
                 return new HttpGet.Answer(0, "does not answer yet");
             }
@@ -73,7 +73,7 @@ final class RecoveryTest {
         }
 
         @Override
-        public HttpGet.Answer askControlPort(String pod, int controlPort, String path, Duration patience) {
+        public HttpGet.Answer askControlPort(String pod, int controlPort, String path, Duration timeout) {
             return new HttpGet.Answer(200, disks.get(pod));
         }
 
@@ -102,7 +102,7 @@ final class RecoveryTest {
         }
     }
 
-    private final Members members = new Members();
+    private final LocalMembers members = new LocalMembers();
     private final List<String> said = new ArrayList<>();
 
     private void recover() throws InterruptedException {

@@ -10,7 +10,7 @@ import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.cli.local.release.Tree;
-import io.arkeeper.cli.status.Members;
+import io.arkeeper.cli.status.LocalMembers;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ final class RepairIT {
     private static final Path CHART = Path.of("..", "charts", "zookeeper").toAbsolutePath();
     private static final MemberDistribution MEMBER = new MemberDistribution(
             Path.of("..", "member", "target", "dist").toAbsolutePath().normalize());
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String WRITES = "/repair";
 
     @TempDir
@@ -46,14 +46,14 @@ final class RepairIT {
                 .isTrue();
         assertThat(up().exitCode()).isEqualTo(ExitCode.OK);
         try (ClientProcess client = client()) {
-            client.ask("create " + WRITES, PATIENCE);
-            client.ask("write-start " + WRITES, PATIENCE);
-            client.ask("create /more", PATIENCE);
-            Awaitility.await().atMost(PATIENCE).until(() -> client.ask("check " + WRITES + " 20", PATIENCE)
+            client.ask("create " + WRITES, TIMEOUT);
+            client.ask("write-start " + WRITES, TIMEOUT);
+            client.ask("create /more", TIMEOUT);
+            Awaitility.await().atMost(TIMEOUT).until(() -> client.ask("check " + WRITES + " 20", TIMEOUT)
                     .texts("missing")
                     .isEmpty());
             acknowledged =
-                    client.ask("write-stop", PATIENCE).number("acknowledged").orElseThrow();
+                    client.ask("write-stop", TIMEOUT).number("acknowledged").orElseThrow();
         }
         assertThat(acknowledged).isGreaterThan(10);
     }
@@ -93,8 +93,8 @@ final class RepairIT {
 
     private void everyAcknowledgedWriteIsThere() throws IOException {
         try (ClientProcess client = client()) {
-            client.ask("sync " + WRITES, PATIENCE);
-            Tree check = client.ask("check %s %d".formatted(WRITES, acknowledged), PATIENCE);
+            client.ask("sync " + WRITES, TIMEOUT);
+            Tree check = client.ask("check %s %d".formatted(WRITES, acknowledged), TIMEOUT);
             assertThat(check.asMap())
                     .as("of %d acknowledged writes", acknowledged)
                     .containsEntry("missing", List.of());
@@ -113,7 +113,7 @@ final class RepairIT {
 
     private int follower() {
         List<String> names = instance().pods().stream().map(pod -> pod.pod()).toList();
-        return names.indexOf(Members.ask(instance()).entrySet().stream()
+        return names.indexOf(LocalMembers.ask(instance()).entrySet().stream()
                 .filter(member -> member.getValue().role().equals("follower"))
                 .findFirst()
                 .orElseThrow()
@@ -121,7 +121,7 @@ final class RepairIT {
     }
 
     private void awaitReason(String words) {
-        Awaitility.await(words).atMost(PATIENCE).until(() -> Members.ask(instance()).values().stream()
+        Awaitility.await(words).atMost(TIMEOUT).until(() -> LocalMembers.ask(instance()).values().stream()
                 .anyMatch(member -> member.reason().contains(words)));
     }
 
@@ -160,7 +160,7 @@ final class RepairIT {
     void ofTwoRemainingDisksTheBetterOneIsUsedAndTheOtherMovedAside() throws IOException {
         run("down", "fix");
         assertThat(up("--set", "servers=5", "--timeout", "120").exitCode()).isEqualTo(ExitCode.OK);
-        Awaitility.await().atMost(PATIENCE).until(() -> JSON.std
+        Awaitility.await().atMost(TIMEOUT).until(() -> JSON.std
                 .mapFrom(run("status", "fix", "-o", "json").out())
                 .get("voters")
                 .equals(5));
@@ -205,7 +205,7 @@ final class RepairIT {
 
         assertThat(up("--timeout", "0").exitCode()).isEqualTo(ExitCode.TOO_LATE);
         awaitReason("the database cannot be read: %s at byte 16".formatted(log));
-        Awaitility.await().atMost(PATIENCE).until(() -> run("status", "fix").exitCode() == ExitCode.NO_SPARE);
+        Awaitility.await().atMost(TIMEOUT).until(() -> run("status", "fix").exitCode() == ExitCode.NO_SPARE);
 
         Run unknown = run("member", "resync", "fix-zookeeper-9", "fix");
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.BAD_INPUT);

@@ -289,7 +289,7 @@ public final class FakeCluster implements Cluster {
         return this;
     }
 
-    /** A member whose disk holds nothing. */
+    /** A member with an empty volume. */
     public FakeCluster emptied(String pod) {
         members.holdNothing(pod);
         return this;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands as they are typed, with fake members in real processes. */
 final class UpIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path temporary;
@@ -259,7 +259,7 @@ final class UpIT {
         before.pods().getFirst().process().orElseThrow().kill(); // so that there is something to write down
 
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> !before.isSupervised() && before.alive().isEmpty());
     }
 
@@ -268,7 +268,7 @@ final class UpIT {
         run("up", "--detach");
         ProcessId supervisor = instance().supervisor().orElseThrow();
         supervisor.kill();
-        Awaitility.await().atMost(PATIENCE).until(() -> !supervisor.isAlive());
+        Awaitility.await().atMost(TIMEOUT).until(() -> !supervisor.isAlive());
 
         assertThat(run("status").out()).contains("Their supervisor process has exited");
         assertThat(run("up"))
@@ -286,14 +286,14 @@ final class UpIT {
         StringWriter out = new StringWriter();
         CliContext cli = context("");
         CompletableFuture<Run> up = CompletableFuture.supplyAsync(() -> Run.of(out, cli, "up"));
-        Awaitility.await().atMost(PATIENCE).until(() -> out.toString()
+        Awaitility.await().atMost(TIMEOUT).until(() -> out.toString()
                 .endsWith("Ctrl-C stops it; the data stays.\n")); // told only when all are ready
         assertThat(instance().pods()).hasSize(3);
         assertThat(up).isNotDone();
 
         run("down");
 
-        assertThat(up).succeedsWithin(PATIENCE);
+        assertThat(up).succeedsWithin(TIMEOUT);
         assertThat(up.join().exitCode()).isEqualTo(ExitCode.OK);
         assertThat(Optional.of(instance()).flatMap(Instance::supervisor)).isEmpty();
     }

@@ -9,7 +9,7 @@ public sealed interface Scale {
     /** The StatefulSet was deleted: the release is being uninstalled. */
     record Deleted() implements Scale {}
 
-    /** Kubernetes cannot be asked, or refuses for good. The mounted ConfigMap applies instead. */
+    /** Kubernetes cannot be asked, or refuses permanently. The mounted ConfigMap applies instead. */
     record Unknown(String reason) implements Scale {}
 
     /** No answer this time; the next attempt may get one. No member is removed meanwhile. */

@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param from the pod whose volume to use; empty for the best one
  * @param acceptLoss whether transactions that only other volumes hold may be lost
- * @param lost pods whose volumes are lost for good, which the command cannot detect
+ * @param lost pods whose volumes are permanently lost, which the command cannot detect
  */
 public record OperatorChoices(Optional<String> from, boolean acceptLoss, Set<String> lost) {
 

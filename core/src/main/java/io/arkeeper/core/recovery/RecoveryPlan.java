@@ -223,7 +223,7 @@ public sealed interface RecoveryPlan {
             }
             return Optional.of(refuse(
                     Why.CHOICE_MISSING,
-                    "%s %s, and with the data that %s may hold there could still be a quorum. Bring %s back; only if a volume is lost for good, add %s"
+                    "%s %s, and with the data that %s may hold there could still be a quorum. Bring %s back; only if a volume is permanently lost, add %s"
                             .formatted(
                                     String.join(", ", unknown),
                                     unknown.size() == 1 ? "does not answer" : "do not answer",

@@ -55,13 +55,12 @@ class FirstStartTest {
         search.secondEnsembleFrom(FirstStart.of(servers, 0, true));
 
         assertThat(search.reached().stream()
-                        .filter(state ->
-                                !everybodyStartsAndStays(state).pods().stream().allMatch(Pod::holdsData))
+                        .filter(state -> !allStartAndStay(state).pods().stream().allMatch(Pod::holdsData))
                         .findFirst())
                 .isEmpty();
     }
 
-    private static FirstStart everybodyStartsAndStays(FirstStart state) {
+    private static FirstStart allStartAndStay(FirstStart state) {
         FirstStart next = state.scaledTo(3);
         for (int round = 0; round < 3; round++) {
             for (int ordinal = 0; ordinal < 3; ordinal++) {
@@ -206,7 +205,7 @@ class FirstStartTest {
 
     /** A limit, not a goal: with one server there is no other member to ask. */
     @Test
-    void aSingleServerThatLostItsDiskFormsAnewBesideACopyOnAnotherDisk() {
+    void aSingleServerThatLostItsDiskFormsAgainBesideACopyOnAnotherDisk() {
         FirstStartSearch search = new FirstStartSearch(Forming::decide, 1, 3);
 
         assertThat(search.secondEnsembleFrom(FirstStart.of(3, 1, true)))

@@ -34,7 +34,7 @@ enum FlawedForming implements FormingRule {
                     && config.isVoter(self.id())
                     && peers.values().stream().allMatch(peer -> peer instanceof Silent || wouldForm(peer, config));
             return onlySilenceIsInTheWay && counted >= config.majority()
-                    ? new Form(founding(config, self, own, peers))
+                    ? new Form(newEnsemble(config, self, own, peers))
                     : decision;
         }
     },
@@ -43,8 +43,8 @@ enum FlawedForming implements FormingRule {
         @Override
         public FormingDecision decide(
                 MemberIdentity self, DiskFinding own, Topology topology, SortedMap<MemberId, PeerStatement> peers) {
-            SortedMap<MemberId, PeerStatement> believed = new TreeMap<>(peers);
-            believed.replaceAll((id, peer) -> peer instanceof Silent
+            SortedMap<MemberId, PeerStatement> assumed = new TreeMap<>(peers);
+            assumed.replaceAll((id, peer) -> peer instanceof Silent
                     ? new Answered(
                             DiskContent.EMPTY,
                             topology.servers(),
@@ -52,11 +52,11 @@ enum FlawedForming implements FormingRule {
                             false,
                             Optional.of(new EnsembleId("00000000000000ff")))
                     : peer);
-            return Forming.decide(self, own, topology, believed);
+            return Forming.decide(self, own, topology, assumed);
         }
     };
 
-    private static NewEnsemble founding(
+    private static NewEnsemble newEnsemble(
             EnsembleConfig config, MemberIdentity self, DiskFinding own, SortedMap<MemberId, PeerStatement> peers) {
         return new NewEnsemble(
                 config,

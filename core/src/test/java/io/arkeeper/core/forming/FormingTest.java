@@ -309,7 +309,7 @@ final class FormingTest extends FormingFixture {
     }
 
     @Test
-    void anObserverThatHoldsTheDataOfLostVotersKeepsThemFromFormingAnew() {
+    void anObserverThatHoldsTheDataOfLostVotersPreventsANewEnsemble() {
         hear(2, EMPTY);
         hear(3, EMPTY);
         hear(101, new Answered(DiskContent.DATA, 3, Optional.of(THREE.atVersion(0x100000000L)), false, FIRST));

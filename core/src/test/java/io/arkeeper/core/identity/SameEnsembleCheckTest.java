@@ -56,7 +56,7 @@ class SameEnsembleCheckTest {
                 .isEqualTo(new Start("the volume does not say to which ensemble it belongs"));
     }
 
-    /** The claims that were kept when the release was scaled down, before it was installed anew. */
+    /** The claims that were kept when the release was scaled down, before it was installed again. */
     @Test
     void putsTheDataOfAnEarlierEnsembleAsideWhereTheNewOneKnowsNoSuchMember() {
         for (int id = 1; id <= 3; id++) {

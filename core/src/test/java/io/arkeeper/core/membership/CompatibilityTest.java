@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class CompatibilityTest {
 
     @Test
-    void whoeverHasTheSameMinorVersionMayJoin() {
+    void aMemberWithTheSameMinorVersionMayJoin() {
         assertThat(Compatibility.judge("3.9.5", "3.9.5").yes()).isTrue();
         assertThat(Compatibility.judge("3.9.5", "3.9.6-SNAPSHOT").yes()).isTrue();
     }

@@ -21,7 +21,7 @@ enum FlawedPlanner implements Planner {
             return REAL.next(world.withConnected(world.inSync() | counted, world.catchingUp() & ~counted));
         }
     },
-    REMOVES_WITHOUT_COUNTING_WHO_REMAINS("the change leaves {2} in sync of the voters {1 2}") {
+    REMOVES_WITHOUT_COUNTING_THE_REST("the change leaves {2} in sync of the voters {1 2}") {
         @Override
         public Plan next(World world) {
             Plan plan = REAL.next(world);
@@ -119,13 +119,13 @@ enum FlawedPlanner implements Planner {
             return REAL.next(world.withLeaving(world.leaving() | unwanted));
         }
     },
-    ADDS_WHO_IS_LEAVING("member {1} joins while it leaves") {
+    ADDS_A_LEAVING_MEMBER("member {1} joins while it leaves") {
         @Override
         public Plan next(World world) {
             return REAL.next(world.withLeaving(world.leaving() & world.voters()));
         }
     },
-    GIVES_UP_WHILE_ANYBODY_IS_AWAY("waiting although voters {2 3} could become {2}") {
+    WAITS_WHILE_ANY_MEMBER_IS_DOWN("waiting although voters {2 3} could become {2}") {
         @Override
         public Plan next(World world) {
             return (world.wantedVoters() & ~world.inSync()) == 0 ? REAL.next(world) : Plan.waiting();

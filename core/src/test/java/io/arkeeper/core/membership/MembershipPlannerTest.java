@@ -105,11 +105,10 @@ class MembershipPlannerTest {
                         .wantedObservers(6)
                         .inSync(4, 6)
                         .refusing(4, "it runs something else")
-                        .refusing(6, "it is somebody else")
+                        .refusing(6, "it is another pod")
                         .next())
-                .isEqualTo(
-                        new Wait("zk-3 must not join: it runs something else; zk-5 must not join: it is somebody else;"
-                                + " waiting for zk-4 (not connected): a member votes only once it is in sync"));
+                .isEqualTo(new Wait("zk-3 must not join: it runs something else; zk-5 must not join: it is another pod;"
+                        + " waiting for zk-4 (not connected): a member votes only once it is in sync"));
     }
 
     @Test

@@ -45,7 +45,7 @@ class MembershipUnderFaultsTest {
         AtomicInteger recovered = new AtomicInteger();
         AtomicInteger beyondRepair = new AtomicInteger();
         Search search = new Search(Planner.REAL, true, ensemble -> {
-            int voters = Recovery.voters(ensemble, wanted);
+            int voters = EndOfFaults.voters(ensemble, wanted);
             assertThat(voters == 0).as(ensemble::toString).isEqualTo(ensemble.isBeyondRepair());
             assertThat(voters).isIn(0, (1 << wanted) - 1);
             (voters == 0 ? beyondRepair : recovered).incrementAndGet();
@@ -69,7 +69,7 @@ class MembershipUnderFaultsTest {
                 wanted = random.nextInt(30) == 0 ? 1 + 2 * random.nextInt(4) : wanted;
                 ensemble = afterSomeEvent(ensemble, random, wanted);
             }
-            int voters = Recovery.voters(ensemble, wanted);
+            int voters = EndOfFaults.voters(ensemble, wanted);
             assertThat(voters == 0).as("seed %d", seed).isEqualTo(ensemble.isBeyondRepair());
             assertThat(voters).as("seed %d", seed).isIn(0, (1 << wanted) - 1);
             recovered += voters == 0 ? 0 : 1;
@@ -123,7 +123,7 @@ class MembershipUnderFaultsTest {
 
     @Test
     void findsARemovalThatDoesNotCountTheOtherVoters() {
-        Search search = new Search(FlawedPlanner.REMOVES_WITHOUT_COUNTING_WHO_REMAINS, false);
+        Search search = new Search(FlawedPlanner.REMOVES_WITHOUT_COUNTING_THE_REST, false);
 
         assertThat(search.violationFrom(SimulatedEnsemble.formed(Behaviour.CREDULOUS, 3, 3)))
                 .containsExactly(

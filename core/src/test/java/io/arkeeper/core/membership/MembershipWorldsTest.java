@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tries the planner in every world of few members: every configuration, every presence, every leader, every wish to
+ * Tries the planner in every world of few members: every configuration, every presence, every leader, every request to
  * leave.
  *
  * <p>They are all worlds, not only those that a correct planner comes to. So it needs no extra case that a step was

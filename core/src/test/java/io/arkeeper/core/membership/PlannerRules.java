@@ -37,8 +37,8 @@ final class PlannerRules {
     }
 
     private static String objectionToWaiting(World world) {
-        boolean asksInVain = (world.leaving() & (world.voters() | world.observers())) != 0;
-        if (world.distance() == 0 && obstacle(world) == null && !asksInVain) {
+        boolean waitsToLeave = (world.leaving() & (world.voters() | world.observers())) != 0;
+        if (world.distance() == 0 && obstacle(world) == null && !waitsToLeave) {
             return "waiting although all is as wanted";
         }
         for (int bit = 1; bit < 1 << World.MOST_MEMBERS; bit <<= 1) {

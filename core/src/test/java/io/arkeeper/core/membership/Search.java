@@ -63,18 +63,27 @@ final class Search {
         visitor.accept(ensemble);
         ByteBuffer key = ensemble.key();
         for (int member = 0; member < ensemble.members(); member++) {
-            int who = member;
-            attempt(ensemble, new Origin(key, "member %d loses its disk", who + 1), before -> before.losesItsDisk(who));
+            int index = member;
+            attempt(
+                    ensemble,
+                    new Origin(key, "member %d loses its disk", index + 1),
+                    before -> before.losesItsDisk(index));
             if (ensemble.hasLeader()) {
-                attempt(ensemble, new Origin(key, "member %d goes down", who + 1), before -> before.stops(who));
-                attempt(ensemble, new Origin(key, "member %d comes back", who + 1), before -> before.comesBack(who));
-                attempt(ensemble, new Origin(key, "member %d gets in sync", who + 1), before -> before.getsInSync(who));
+                attempt(ensemble, new Origin(key, "member %d goes down", index + 1), before -> before.stops(index));
                 attempt(
                         ensemble,
-                        new Origin(key, "member %d acknowledges", who + 1),
-                        before -> before.acknowledges(who));
+                        new Origin(key, "member %d comes back", index + 1),
+                        before -> before.comesBack(index));
+                attempt(
+                        ensemble,
+                        new Origin(key, "member %d gets in sync", index + 1),
+                        before -> before.getsInSync(index));
+                attempt(
+                        ensemble,
+                        new Origin(key, "member %d acknowledges", index + 1),
+                        before -> before.acknowledges(index));
             } else {
-                elect(ensemble, key, who);
+                elect(ensemble, key, index);
             }
         }
         if (ensemble.hasLeader()) {

@@ -31,13 +31,13 @@ final class SimulatedEnsemble {
         }
     }
 
-    private static final int NOBODY = -1;
+    private static final int NO_LEADER = -1;
 
     private final Behaviour behaviour;
     private final int members;
     private int down;
     private int inSync;
-    private int leader = NOBODY;
+    private int leader = NO_LEADER;
     private int committed = 1;
     private final int[] log;
     private final int[] voters; // by entry: the configuration from that entry on
@@ -92,7 +92,7 @@ final class SimulatedEnsemble {
     }
 
     boolean hasLeader() {
-        return leader != NOBODY;
+        return leader != NO_LEADER;
     }
 
     boolean hasStepOnItsWay() {
@@ -210,8 +210,8 @@ final class SimulatedEnsemble {
     }
 
     private boolean canVote(int member, int entry) {
-        boolean believed = log[member] > 0 || behaviour == Behaviour.TRUSTING_EMPTIED_DISKS;
-        return believed && has(voters[entry] | votersBefore[entry], member);
+        boolean trusted = log[member] > 0 || behaviour == Behaviour.TRUSTING_EMPTIED_DISKS;
+        return trusted && has(voters[entry] | votersBefore[entry], member);
     }
 
     SimulatedEnsemble getsInSync(int member) {
@@ -330,7 +330,7 @@ final class SimulatedEnsemble {
      * election.
      */
     private void stepDown() {
-        leader = NOBODY;
+        leader = NO_LEADER;
         inSync = 0;
         down = set(members);
     }

@@ -151,7 +151,7 @@ final class RecoveryPlanTest {
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "zk-1 does not answer, and with the data that it may hold there could still be a quorum."
-                                + " Bring it back; only if a volume is lost for good, add --lost zk-1"));
+                                + " Bring it back; only if a volume is permanently lost, add --lost zk-1"));
         assertThat(RecoveryPlan.of(members, lost("zk-1"))).isInstanceOf(Reform.class);
     }
 
@@ -167,7 +167,7 @@ final class RecoveryPlanTest {
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "zk-3, zk-4 do not answer, and with the data that they may hold there could still be a"
-                                + " quorum. Bring them back; only if a volume is lost for good, add --lost zk-3"
+                                + " quorum. Bring them back; only if a volume is permanently lost, add --lost zk-3"
                                 + " --lost zk-4"));
         assertThat(RecoveryPlan.of(five, lost("zk-3", "zk-4"))).isInstanceOf(Reform.class);
         assertThat(RecoveryPlan.of(members(data(0, E1 + 1), EMPTIED, EMPTIED, AWAY), OperatorChoices.NONE))

@@ -195,7 +195,7 @@ class TlsMaterialTest {
                 .isBetween(now.plus(DAY.multipliedBy(29)), now.plus(DAY.multipliedBy(31)));
         assertThat(TlsMaterial.read(issued.certificate(), issued.key(), between.certificate())
                         .validUntil())
-                .as("an authority that is believed vouches as well")
+                .as("any trusted CA may sign it")
                 .isBetween(now.plus(DAY.multipliedBy(29)), now.plus(DAY.multipliedBy(31)));
         Issued soon = root.issue(now.minus(DAY), DAY.multipliedBy(11), HOST);
         assertThat(TlsMaterial.read(soon.certificate(), soon.key(), root.certificate())

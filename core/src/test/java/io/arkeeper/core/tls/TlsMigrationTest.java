@@ -54,7 +54,7 @@ class TlsMigrationTest {
     }
 
     /**
-     * Members are restarted in any order with the one or the other wish, learn of each other and require TLS at any
+     * Members are restarted in any order with TLS on or off, learn of each other and require TLS at any
      * moment: a member that knows the state of the other can connect to it.
      */
     @ParameterizedTest

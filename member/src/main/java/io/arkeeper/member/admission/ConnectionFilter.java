@@ -29,7 +29,7 @@ public final class ConnectionFilter implements AutoCloseable {
 
     /** Is told the reason of each connection that was closed. */
     public interface Tally {
-        void refused(Refusal reason);
+        void refused(RefusalReason reason);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionFilter.class);
@@ -79,17 +79,18 @@ public final class ConnectionFilter implements AutoCloseable {
      */
     public void admit(Socket socket, Consumer<Socket> admitted) {
         if (blocked.isBlocked(socket.getInetAddress())) {
-            tally.refused(Refusal.BARRED);
+            tally.refused(RefusalReason.BARRED);
             close(socket); // no handshake has begun, so this does not wait
             return;
         }
         synchronized (waiting) {
             if (waiting.size() >= most) {
-                refuse(waiting.keySet().iterator().next(), Refusal.CROWDED_OUT);
+                refuse(waiting.keySet().iterator().next(), RefusalReason.CROWDED_OUT);
             }
             waiting.put(
                     socket,
-                    clock.schedule(() -> refuse(socket, Refusal.SILENT), timeout.toNanos(), TimeUnit.NANOSECONDS));
+                    clock.schedule(
+                            () -> refuse(socket, RefusalReason.SILENT), timeout.toNanos(), TimeUnit.NANOSECONDS));
         }
         readers.execute(() -> listen(socket, admitted));
     }
@@ -108,19 +109,19 @@ public final class ConnectionFilter implements AutoCloseable {
                     port,
                     socket.getRemoteSocketAddress(),
                     e.getMessage());
-            refuse(socket, Refusal.MALFORMED);
+            refuse(socket, RefusalReason.MALFORMED);
         } catch (SocketTimeoutException e) {
-            refuse(socket, Refusal.SILENT); // ZooKeeper sets a timeout for each read, too
+            refuse(socket, RefusalReason.SILENT); // ZooKeeper sets a timeout for each read, too
         } catch (SSLException e) {
-            refuse(socket, Refusal.HANDSHAKE); // it begins with the first byte that is read
+            refuse(socket, RefusalReason.HANDSHAKE); // it begins with the first byte that is read
         } catch (SocketException e) {
-            end(socket, socket.isClosed() ? Refusal.HANDSHAKE : Refusal.MALFORMED);
+            end(socket, socket.isClosed() ? RefusalReason.HANDSHAKE : RefusalReason.MALFORMED);
         } catch (IOException e) {
-            end(socket, Refusal.MALFORMED);
+            end(socket, RefusalReason.MALFORMED);
         } catch (RuntimeException e) {
             LOG.warn("closes a connection to the {} port from {}", port, socket.getRemoteSocketAddress(), e);
             close(socket);
-            tally.refused(Refusal.MALFORMED);
+            tally.refused(RefusalReason.MALFORMED);
         }
     }
 
@@ -136,7 +137,7 @@ public final class ConnectionFilter implements AutoCloseable {
      * both cases this side has closed the connection. A connection that the other side closes may be a check whether
      * the port is open.
      */
-    private void end(Socket socket, Refusal reason) {
+    private void end(Socket socket, RefusalReason reason) {
         if (socket.isClosed()) {
             refuse(socket, reason);
         } else {
@@ -144,8 +145,8 @@ public final class ConnectionFilter implements AutoCloseable {
         }
     }
 
-    private void refuse(Socket socket, Refusal reason) {
-        boolean isMalformed = reason == Refusal.MALFORMED || reason == Refusal.HANDSHAKE;
+    private void refuse(Socket socket, RefusalReason reason) {
+        boolean isMalformed = reason == RefusalReason.MALFORMED || reason == RefusalReason.HANDSHAKE;
         if (dismiss(socket, reason) && isMalformed && blocked.malformed(socket.getInetAddress())) {
             LOG.warn(
                     "blocks {} from the ports between members for {} s after its last malformed message, because there are more"
@@ -156,7 +157,7 @@ public final class ConnectionFilter implements AutoCloseable {
     }
 
     /** Whether it was still open. */
-    private boolean dismiss(Socket socket, Refusal reason) {
+    private boolean dismiss(Socket socket, RefusalReason reason) {
         boolean waited = remove(socket);
         if (waited) {
             tally.refused(reason);

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Whether an election message can be read. ZooKeeper's thread that reads them ends for good at a configuration without
+ * Whether an election message can be read. ZooKeeper's thread that reads them ends permanently at a configuration without
  * voters or with an invalid number.
  */
 public final class Notifications {

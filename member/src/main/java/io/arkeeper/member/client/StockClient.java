@@ -8,7 +8,7 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
-/** The stock client, opened anew when its session has expired. */
+/** The stock client, opened again when its session has expired. */
 final class StockClient {
 
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(5);

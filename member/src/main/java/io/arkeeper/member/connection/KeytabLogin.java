@@ -22,8 +22,8 @@ public final class KeytabLogin implements LoginModule {
 
     @Override
     public void initialize(
-            Subject whom, CallbackHandler callbackHandler, Map<String, ?> sharedState, Map<String, ?> options) {
-        this.subject = whom;
+            Subject subject, CallbackHandler callbackHandler, Map<String, ?> sharedState, Map<String, ?> options) {
+        this.subject = subject;
         this.keys = (Reloadable<?>) options.get(KEYS);
     }
 

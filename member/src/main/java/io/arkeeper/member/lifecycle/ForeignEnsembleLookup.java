@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recognises members of other ensembles by their names and by their answers. It asks them anew each time, and briefly,
+ * Recognises members of other ensembles by their names and by their answers. It asks them again each time, and briefly,
  * because the server holds up other members while it waits.
  */
 final class ForeignEnsembleLookup implements ForeignEnsembles {
@@ -73,13 +73,13 @@ final class ForeignEnsembleLookup implements ForeignEnsembles {
 
     @Override
     public boolean isForeignAt(InetAddress address, MemberId expected) {
-        Optional<String> stranger = questions.at(address, expected).otherMember();
-        stranger.ifPresent(who -> LOG.warn(
+        Optional<String> otherMember = questions.at(address, expected).otherMember();
+        otherMember.ifPresent(other -> LOG.warn(
                 "{} is elected, but another member answers at its address {} and is not followed: {}",
                 topology.get().host(expected),
                 address.getHostAddress(),
-                who));
-        return stranger.isPresent();
+                other));
+        return otherMember.isPresent();
     }
 
     private Optional<EnsembleId> own() {

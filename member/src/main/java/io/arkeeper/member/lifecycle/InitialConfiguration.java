@@ -105,9 +105,9 @@ final class InitialConfiguration {
             Set<MemberId> concerned = Forming.concerned(found, wanted);
             SortedMap<MemberId, PeerStatement> peers =
                     asked == 0 && restarts ? questions.askBriefly(concerned) : questions.ask(concerned);
-            SameEnsembleDecision kinship =
+            SameEnsembleDecision decision =
                     disk.survey().hasDatabase() ? SameEnsembleCheck.judge(self, found, peers) : NO_DATA;
-            switch (kinship) {
+            switch (decision) {
                 case Start start
                 when restarts -> {
                     LOG.info("starts with the data on its volume: {}", start.reason());

@@ -69,7 +69,7 @@ final class SeatRelease {
 
     /**
      * Asks for a while where there is no answer. The ConfigMap is nearly always late here: a member that was removed by
-     * scaling would believe that it comes back, and several such entries may be the quorum.
+     * scaling would assume that it comes back, and several such entries may be the quorum.
      */
     private Scale askUntilAnswered() {
         long deadline = System.nanoTime() + (within.compareTo(ASKING) < 0 ? within : ASKING).toNanos();

@@ -134,9 +134,9 @@ final class ServerWatch implements AutoCloseable {
         SortedMap<MemberId, PeerStatement> peers = questions.ask(Forming.concerned(own, topology.get()));
         outlook = ElectionOutlook.explain(config, self.id(), content, peers);
         if (content == DiskContent.DATA && !serving) {
-            SameEnsembleDecision kinship = SameEnsembleCheck.judge(self, own, peers);
-            if (!(kinship instanceof Start)) {
-                whenForeign.accept(kinship.reason());
+            SameEnsembleDecision decision = SameEnsembleCheck.judge(self, own, peers);
+            if (!(decision instanceof Start)) {
+                whenForeign.accept(decision.reason());
             }
         }
     }

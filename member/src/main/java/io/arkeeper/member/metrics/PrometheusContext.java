@@ -17,7 +17,7 @@ import org.apache.zookeeper.metrics.MetricsContext;
 import org.apache.zookeeper.metrics.Summary;
 import org.apache.zookeeper.metrics.SummarySet;
 
-/** What ZooKeeper's classes count with. Each instrument is made once, gauges anew at every election. */
+/** What ZooKeeper's classes count with. Each instrument is made once, gauges again at every election. */
 final class PrometheusContext implements MetricsContext {
 
     private static final List<String> LABEL = List.of("key"); // the label of ZooKeeper's own provider

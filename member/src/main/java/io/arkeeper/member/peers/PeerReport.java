@@ -33,19 +33,19 @@ public record PeerReport(
     }
 
     /** Of another member than the expected one, which is not asked anything. */
-    static PeerReport ofOtherMember(String who) {
+    static PeerReport ofOtherMember(String other) {
         return new PeerReport(
-                new Silent(who + " answers under its name"),
+                new Silent(other + " answers under its name"),
                 Optional.empty(),
                 OptionalLong.empty(),
                 false,
                 Optional.empty(),
-                Optional.of("it is " + who));
+                Optional.of("it is " + other));
     }
 
     /** The member that answered, where that is not the one that was asked. */
     public Optional<String> otherMember() {
-        return objection.filter(who -> statement instanceof Silent);
+        return objection.filter(other -> statement instanceof Silent);
     }
 
     /** Why members of {@code own} must not let it join. */

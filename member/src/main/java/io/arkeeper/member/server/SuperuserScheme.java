@@ -45,7 +45,7 @@ public final class SuperuserScheme implements AuthenticationProvider {
             return Code.AUTHFAILED;
         }
         audited.becomes(session.get());
-        connection.addAuthInfo(new Id(NAME, session.get().who()));
+        connection.addAuthInfo(new Id(NAME, session.get().caller()));
         return Code.OK;
     }
 

@@ -16,7 +16,7 @@ public final class SuperuserSession {
     private static final int LONGEST = 500; // characters of a path, which the client chooses
     private static final String DONE = "OK";
 
-    private final String who;
+    private final String caller;
     private final long id;
     private final LongSupplier nanos;
     private final Consumer<String> log;
@@ -31,8 +31,8 @@ public final class SuperuserSession {
     private record Asked(int request, String change) {}
 
     SuperuserSession(
-            String who, long id, String pod, String from, LongSupplier nanos, Consumer<String> log, Runnable atEnd) {
-        this.who = plain(who);
+            String caller, long id, String pod, String from, LongSupplier nanos, Consumer<String> log, Runnable atEnd) {
+        this.caller = plain(caller);
         this.id = id;
         this.nanos = nanos;
         this.log = log;
@@ -40,11 +40,11 @@ public final class SuperuserSession {
         this.since = nanos.getAsLong();
         log.accept(("session 0x%x of the superuser begins at %s, from %s, for %s (that name is only what the caller"
                         + " says)")
-                .formatted(id, pod, from, this.who));
+                .formatted(id, pod, from, this.caller));
     }
 
-    public String who() {
-        return who;
+    public String caller() {
+        return caller;
     }
 
     /** @param change what and where, as in {@code create /foo} */
@@ -76,7 +76,7 @@ public final class SuperuserSession {
         } else {
             refused++;
         }
-        log.accept("session 0x%x of the superuser, for %s: %s: %s".formatted(id, who, plain(change), result));
+        log.accept("session 0x%x of the superuser, for %s: %s: %s".formatted(id, caller, plain(change), result));
     }
 
     /** Its connection has ended; a change without an answer may or may not have been made. */
@@ -87,10 +87,11 @@ public final class SuperuserSession {
         over = true;
         asked.forEach(
                 one -> log.accept("session 0x%x of the superuser, for %s: %s: the connection ended before the answer"
-                        .formatted(id, who, plain(one.change()))));
+                        .formatted(id, caller, plain(one.change()))));
         asked.clear();
         log.accept("session 0x%x of the superuser, for %s, has ended after %d s; changes: %d, refused: %d, reads: %d"
-                .formatted(id, who, Duration.ofNanos(nanos.getAsLong() - since).toSeconds(), changes, refused, reads));
+                .formatted(
+                        id, caller, Duration.ofNanos(nanos.getAsLong() - since).toSeconds(), changes, refused, reads));
         atEnd.run();
     }
 

@@ -77,9 +77,9 @@ public final class SuperuserSessions {
      */
     public Optional<SuperuserSession> begin(byte[] ticket, long session, String from, boolean inside) {
         return switch (tickets.use(ticket, session, inside)) {
-            case Use.Accepted(String who) -> {
+            case Use.Accepted(String caller) -> {
                 begun.incrementAndGet();
-                yield Optional.of(new SuperuserSession(who, session, pod, from, nanos, log, ended::incrementAndGet));
+                yield Optional.of(new SuperuserSession(caller, session, pod, from, nanos, log, ended::incrementAndGet));
             }
             case Use.Refused(Tickets.Fault fault) -> {
                 LOG.warn(

@@ -48,8 +48,8 @@ final class Tickets {
 
     /** The result of presenting a ticket. */
     sealed interface Use {
-        /** @param who the name that was given with the request for the ticket */
-        record Accepted(String who) implements Use {}
+        /** @param caller the name that was given with the request for the ticket */
+        record Accepted(String caller) implements Use {}
 
         record Refused(Fault fault) implements Use {}
     }
@@ -60,10 +60,10 @@ final class Tickets {
         LAPSED
     }
 
-    private record Ticket(String who, long session, long issuedAt, State state) {
+    private record Ticket(String caller, long session, long issuedAt, State state) {
 
         Ticket now(State other) {
-            return new Ticket(who, session, issuedAt, other);
+            return new Ticket(caller, session, issuedAt, other);
         }
     }
 
@@ -83,7 +83,7 @@ final class Tickets {
     }
 
     /** A new one; empty where too many wait to be used. */
-    synchronized Optional<String> give(String who, long session) {
+    synchronized Optional<String> give(String caller, long session) {
         lapse();
         long waiting = byDigest.values().stream()
                 .filter(ticket -> ticket.state() == State.WAITING)
@@ -94,7 +94,7 @@ final class Tickets {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
         String text = HexFormat.of().formatHex(bytes);
-        byDigest.put(digest(text.getBytes(UTF_8)), new Ticket(who, session, nanos.getAsLong(), State.WAITING));
+        byDigest.put(digest(text.getBytes(UTF_8)), new Ticket(caller, session, nanos.getAsLong(), State.WAITING));
         forgetOldest();
         return Optional.of(text);
     }
@@ -114,7 +114,7 @@ final class Tickets {
         if (!inside) {
             return refuse(Fault.ELSEWHERE);
         }
-        return ticket.session() == session ? new Use.Accepted(ticket.who()) : refuse(Fault.OTHER_SESSION);
+        return ticket.session() == session ? new Use.Accepted(ticket.caller()) : refuse(Fault.OTHER_SESSION);
     }
 
     private Use refuse(Fault fault) {

@@ -81,7 +81,7 @@ final class BlockedAddressesTest {
     }
 
     @Test
-    void theLastMessageBeginsThePenaltyAnew_andTakesNothingFromOthers() {
+    void eachMessageRestartsTheBlock_andDoesNotCountAgainstOthers() {
         malformedUntilBlocked(address(1));
         pass(PENALTY.minusMillis(1)); // the bucket is full again
         for (int i = 0; i < 1000; i++) {

@@ -30,7 +30,7 @@ final class ConnectionFilterTest {
 
     private static final FirstMessageParser FOUR_BYTES = in -> in.readNBytes(4);
 
-    private final BlockingQueue<Refusal> refused = new LinkedBlockingQueue<>();
+    private final BlockingQueue<RefusalReason> refused = new LinkedBlockingQueue<>();
     private final BlockingQueue<Socket> admitted = new LinkedBlockingQueue<>();
     private final BlockedAddresses blocked =
             new BlockedAddresses(1, Duration.ofMinutes(10), () -> 0); // time stands still
@@ -63,7 +63,7 @@ final class ConnectionFilterTest {
         return client;
     }
 
-    private Refusal refusal() throws InterruptedException {
+    private RefusalReason refusal() throws InterruptedException {
         return refused.poll(30, TimeUnit.SECONDS);
     }
 
@@ -89,18 +89,18 @@ final class ConnectionFilterTest {
                 Duration.ofMinutes(1));
         for (int i = 0; i <= BlockedAddresses.BURST_SECONDS; i++) {
             connect(filter);
-            assertThat(refusal()).isEqualTo(Refusal.MALFORMED);
+            assertThat(refusal()).isEqualTo(RefusalReason.MALFORMED);
         }
         await().until(() -> blocked.isBlocked(InetAddress.getLoopbackAddress())); // the refusal is told before
 
         Socket next = connect(filter);
 
-        assertThat(refusal()).isEqualTo(Refusal.BARRED);
+        assertThat(refusal()).isEqualTo(RefusalReason.BARRED);
         assertThat(next.getInputStream().read()).isEqualTo(-1);
     }
 
     @Test
-    void fromWhereAMemberHasComeHeComesAgain() throws Exception {
+    void theAddressOfAMemberIsNeverBlocked() throws Exception {
         connect(filter(in -> new byte[0], 1, Duration.ofMinutes(1)));
         assertThat(admitted.poll(30, TimeUnit.SECONDS)).isNotNull();
         for (int i = 0; i <= 2 * BlockedAddresses.BURST_SECONDS; i++) {
@@ -119,7 +119,7 @@ final class ConnectionFilterTest {
         connect(filter);
         Socket third = connect(filter);
 
-        assertThat(refusal()).isEqualTo(Refusal.CROWDED_OUT);
+        assertThat(refusal()).isEqualTo(RefusalReason.CROWDED_OUT);
         assertThat(first.getInputStream().read()).isEqualTo(-1);
         third.getOutputStream().write(new byte[4]);
         assertThat(admitted.poll(30, TimeUnit.SECONDS)).isNotNull();
@@ -130,7 +130,7 @@ final class ConnectionFilterTest {
         Socket client = connect(filter(FOUR_BYTES, 2, Duration.ofMillis(100)));
         client.getOutputStream().write(1);
 
-        assertThat(refusal()).isEqualTo(Refusal.SILENT);
+        assertThat(refusal()).isEqualTo(RefusalReason.SILENT);
         assertThat(client.getInputStream().read()).isEqualTo(-1);
     }
 
@@ -139,7 +139,7 @@ final class ConnectionFilterTest {
         Socket client = connect(filter(new ElectionMessageParser(), 2, Duration.ofMinutes(1)));
         client.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(UTF_8));
 
-        assertThat(refusal()).isEqualTo(Refusal.MALFORMED);
+        assertThat(refusal()).isEqualTo(RefusalReason.MALFORMED);
         assertThat(admitted).isEmpty();
     }
 
@@ -150,7 +150,7 @@ final class ConnectionFilterTest {
         };
         Socket client = connect(filter(handshake, 2, Duration.ofMinutes(1)));
 
-        assertThat(refusal()).isEqualTo(Refusal.HANDSHAKE);
+        assertThat(refusal()).isEqualTo(RefusalReason.HANDSHAKE);
         assertThat(client.getInputStream().read()).isEqualTo(-1);
         assertThat(admitted).isEmpty();
     }
@@ -163,7 +163,7 @@ final class ConnectionFilterTest {
         };
         connect(filter(handshake, 2, Duration.ofMinutes(1)));
 
-        assertThat(refusal()).isEqualTo(Refusal.HANDSHAKE);
+        assertThat(refusal()).isEqualTo(RefusalReason.HANDSHAKE);
     }
 
     @Test
@@ -172,21 +172,21 @@ final class ConnectionFilterTest {
         client.setSoLinger(true, 0);
         client.close();
 
-        assertThat(refusal()).isEqualTo(Refusal.MALFORMED);
+        assertThat(refusal()).isEqualTo(RefusalReason.MALFORMED);
     }
 
     @Test
     void aConnectionThatFailsTheCheckIsClosedAfterItsFirstMessage() throws Exception {
-        ConnectionCheck gate = socket -> {
+        ConnectionCheck check = socket -> {
             throw new MalformedMessage("the connection", "plaintext", "TLS");
         };
         ConnectionFilter filter =
-                new ConnectionFilter("test", FOUR_BYTES, gate, blocked, 2, Duration.ofMinutes(1), refused::add);
+                new ConnectionFilter("test", FOUR_BYTES, check, blocked, 2, Duration.ofMinutes(1), refused::add);
         open.add(filter);
         Socket client = connect(filter);
         client.getOutputStream().write(new byte[4]);
 
-        assertThat(refusal()).isEqualTo(Refusal.MALFORMED);
+        assertThat(refusal()).isEqualTo(RefusalReason.MALFORMED);
         assertThat(client.getInputStream().read()).isEqualTo(-1);
         assertThat(admitted).isEmpty();
     }
@@ -201,7 +201,7 @@ final class ConnectionFilterTest {
         });
         client.getOutputStream().write(new byte[4]);
 
-        assertThat(refusal()).isEqualTo(Refusal.MALFORMED);
+        assertThat(refusal()).isEqualTo(RefusalReason.MALFORMED);
         assertThat(client.getInputStream().read()).isEqualTo(-1);
     }
 

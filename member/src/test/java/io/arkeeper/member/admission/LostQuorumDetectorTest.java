@@ -17,7 +17,7 @@ final class LostQuorumDetectorTest {
 
     private static final long ROUND = 7;
 
-    private final LostQuorumDetector dissent = new LostQuorumDetector();
+    private final LostQuorumDetector detector = new LostQuorumDetector();
     private long since;
 
     private static QuorumMaj voters(long servers) {
@@ -32,11 +32,11 @@ final class LostQuorumDetectorTest {
     }
 
     private void hear(long sid, ServerState state, long leader, long round) {
-        dissent.hear(sid, new Vote(state == ServerState.LOOKING, leader, round));
+        detector.hear(sid, new Vote(state == ServerState.LOOKING, leader, round));
     }
 
     private boolean isVain(Long... followers) {
-        return dissent.leavesNoQuorumFor(3, ROUND, since, Set.of(followers), voters(3));
+        return detector.leavesNoQuorumFor(3, ROUND, since, Set.of(followers), voters(3));
     }
 
     @Test
@@ -85,7 +85,7 @@ final class LostQuorumDetectorTest {
     void wordsOfAnEarlierRoundCountIfTheyCameWhileItWaited() {
         hear(1, ServerState.FOLLOWING, 2, ROUND - 1);
         hear(2, ServerState.LEADING, 2, ROUND - 1);
-        since = dissent.heard();
+        since = detector.heard();
         assertThat(isVain()).isFalse();
 
         hear(1, ServerState.LOOKING, 1, 1);
@@ -105,11 +105,11 @@ final class LostQuorumDetectorTest {
     void aMinorityOfFiveIsNotEnough() {
         hear(1, ServerState.LOOKING, 1, ROUND);
         hear(2, ServerState.LOOKING, 1, ROUND);
-        assertThat(dissent.leavesNoQuorumFor(3, ROUND, since, Set.of(), voters(5)))
+        assertThat(detector.leavesNoQuorumFor(3, ROUND, since, Set.of(), voters(5)))
                 .isFalse();
 
         hear(4, ServerState.LOOKING, 1, ROUND);
-        assertThat(dissent.leavesNoQuorumFor(3, ROUND, since, Set.of(), voters(5)))
+        assertThat(detector.leavesNoQuorumFor(3, ROUND, since, Set.of(), voters(5)))
                 .isTrue();
     }
 

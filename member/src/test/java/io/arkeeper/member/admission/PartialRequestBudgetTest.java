@@ -79,7 +79,7 @@ final class PartialRequestBudgetTest {
 
     @Test
     void ofAllTogetherTheOldestMakesRoomOfTheAddressThatHoldsMost() {
-        of(1, "honest").holds(300);
+        of(1, "normal").holds(300);
         of(2, "oldest").holds(200);
         of(2, "newer").holds(200);
         of(3, "other").holds(300);

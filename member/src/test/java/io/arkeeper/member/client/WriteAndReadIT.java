@@ -42,7 +42,7 @@ final class WriteAndReadIT {
     }
 
     @Test
-    void nobodyThereIsGivenUpInTime() throws Exception {
+    void timesOutWithoutAServer() throws Exception {
         assertThat(new WriteAndRead("127.0.77.2:1", "/a", "value").tryFor(Duration.ofSeconds(1)))
                 .isFalse();
     }

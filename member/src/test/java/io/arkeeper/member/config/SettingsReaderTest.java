@@ -372,7 +372,7 @@ final class SettingsReaderTest {
     }
 
     @Test
-    void sizesAreReadAnewEachTime() throws IOException {
+    void sizesAreReadAgainEachTime() throws IOException {
         Topology before = new Topology("prod", "zk", "zk-headless", "cluster.local", Ports.DEFAULT, 3, 1);
         ServersFile file = new ServersFile(config);
         assertThat(file.applyTo(before)).isEqualTo(before.withServers(5).withObservers(0));

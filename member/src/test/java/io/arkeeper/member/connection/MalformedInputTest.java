@@ -34,13 +34,13 @@ final class MalformedInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-2, 17, 1000, Integer.MAX_VALUE})
-    void aPasswordThatIsNotThereIsNonsense(int length) {
+    void aMissingPasswordIsMalformed(int length) {
         assertThat(MalformedInput.isMessage(connect(length), false)).isEqualTo(length != 17);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 20, 43})
-    void whatIsTooShortIsNonsense(int length) {
+    void aTruncatedMessageIsMalformed(int length) {
         assertThat(MalformedInput.isMessage(connect(16).limit(length), false)).isTrue();
     }
 
@@ -51,7 +51,7 @@ final class MalformedInputTest {
     }
 
     @Test
-    void lengths_anHonestClientMayAskForTooMuch() {
+    void lengths_aNormalClientMaySendTooMuch() {
         assertThat(MalformedInput.isLength(-1, true)).isTrue();
         assertThat(MalformedInput.isLength(-1, false)).isTrue();
         assertThat(MalformedInput.isLength(TOO_LONG, true)).isFalse();

@@ -65,7 +65,7 @@ final class RequestAssemblerTest {
     }
 
     @Test
-    void wordsAndNonsenseAreLeftToZooKeeper() {
+    void fourLetterCommandsAndMalformedInputAreLeftToZooKeeper() {
         assertThat(taken(Unpooled.wrappedBuffer("ru".getBytes(US_ASCII)))).isZero();
         assertThat(taken(Unpooled.wrappedBuffer("ok".getBytes(US_ASCII)))).isEqualTo(4);
         assertThat(taken(Unpooled.wrappedBuffer("more".getBytes(US_ASCII)))).isEqualTo(4);

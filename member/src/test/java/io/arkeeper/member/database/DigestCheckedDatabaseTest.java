@@ -64,7 +64,7 @@ final class DigestCheckedDatabaseTest {
     }
 
     @Test
-    void aFullCopyFromTheLeaderBeginsAnew() {
+    void aFullCopyFromTheLeaderResetsTheCheck() {
         both(OpCode.create, created("/b", "1"), created("/b", "2"));
 
         followers.clear();

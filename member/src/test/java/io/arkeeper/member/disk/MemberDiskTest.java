@@ -34,7 +34,7 @@ final class MemberDiskTest {
 
     private static final Optional<EnsembleId> ENSEMBLE = Optional.of(new EnsembleId("00000000000000f1"));
     private static final Optional<EnsembleId> OTHER = Optional.of(new EnsembleId("00000000000000f2"));
-    private static final NewEnsemble FOUNDING = new NewEnsemble(CONFIG, ENSEMBLE);
+    private static final NewEnsemble NEW_ENSEMBLE = new NewEnsemble(CONFIG, ENSEMBLE);
 
     @TempDir
     private Path root;
@@ -59,7 +59,7 @@ final class MemberDiskTest {
     }
 
     @Test
-    void aNewDiskHoldsNothing() {
+    void aNewVolumeIsEmpty() {
         assertThat(disk.survey().find()).isEqualTo(DiskFinding.NOTHING);
     }
 
@@ -75,7 +75,7 @@ final class MemberDiskTest {
     @Test
     void theEnsembleIsThatWhichWasFormedOrJoinedLastAndStays() {
         disk.entry().propose(SELF, OTHER.orElseThrow());
-        disk.entry().beginForming(SELF, FOUNDING);
+        disk.entry().beginForming(SELF, NEW_ENSEMBLE);
         assertThat(disk.survey().find().ensemble()).isEqualTo(ENSEMBLE);
 
         disk.entry().beginJoining(SELF, CONFIG, OTHER);
@@ -86,7 +86,7 @@ final class MemberDiskTest {
     }
 
     @Test
-    void aClassicDiskGetsTheEnsembleOfTheLeaderItServesBehind() throws IOException {
+    void aVolumeOfPlainZooKeeperGetsTheEnsembleIdOfItsLeader() throws IOException {
         file("data/version-2/snapshot.5", "x");
         disk.entry().beginRestart(SELF, CONFIG);
         assertThat(disk.survey().find().ensemble()).isEmpty();
@@ -111,7 +111,7 @@ final class MemberDiskTest {
 
     @Test
     void formingIsNotedBeforeTheDatabaseMayVote() {
-        disk.entry().beginForming(SELF, FOUNDING);
+        disk.entry().beginForming(SELF, NEW_ENSEMBLE);
 
         assertThat(disk.survey().find())
                 .isEqualTo(new DiskFinding(
@@ -132,7 +132,7 @@ final class MemberDiskTest {
 
     @Test
     void changingFromFormingToJoiningDeletesTheVoteOfTheEmptyDatabase() {
-        disk.entry().beginForming(SELF, FOUNDING);
+        disk.entry().beginForming(SELF, NEW_ENSEMBLE);
         disk.entry().beginJoining(SELF, CONFIG.atVersion(0x100000000L), OTHER);
 
         assertThat(root.resolve("log/initialize")).doesNotExist();
@@ -143,7 +143,7 @@ final class MemberDiskTest {
     @ParameterizedTest
     @ValueSource(strings = {"snapshot.0", "snapshot.0.gz", "snapshot.0.snappy"})
     void anEmptyDatabaseThatNeverHadALeaderIsStillForming(String snapshot) throws IOException {
-        disk.entry().beginForming(SELF, FOUNDING);
+        disk.entry().beginForming(SELF, NEW_ENSEMBLE);
         file("data/version-2/" + snapshot, "x");
         file("data/version-2/acceptedEpoch", "0");
         assertThat(disk.survey().find().content()).isEqualTo(DiskContent.FORMING);
@@ -159,7 +159,7 @@ final class MemberDiskTest {
     }
 
     @Test
-    void aClassicDiskWithoutNoteIsData() throws IOException {
+    void aVolumeOfPlainZooKeeperCountsAsData() throws IOException {
         file("data/version-2/snapshot.5", "x");
         file("data/myid", "2\n");
 
@@ -170,7 +170,7 @@ final class MemberDiskTest {
 
     @Test
     void aMemberWhoseDatabaseVanishedAwaitsSyncAndIsNotTakenForNew() throws IOException {
-        disk.entry().beginForming(SELF, FOUNDING);
+        disk.entry().beginForming(SELF, NEW_ENSEMBLE);
         disk.entry().noteMembership(SELF);
 
         assertThat(disk.survey().find().content()).isEqualTo(DiskContent.AWAITING_SYNC);
@@ -223,7 +223,7 @@ final class MemberDiskTest {
     void aTransactionLogWithAVolumeOfItsOwnIsNotedOnBoth(@TempDir Path data, @TempDir Path log) throws IOException {
         try (MemberDisk separate = MemberDisk.open(data, Optional.of(log))) {
             separate.prepare();
-            separate.entry().beginForming(SELF, FOUNDING);
+            separate.entry().beginForming(SELF, NEW_ENSEMBLE);
             Files.writeString(data.resolve("data/version-2/snapshot.0"), "x");
 
             assertThat(separate.paths().logDir()).isEqualTo(log);
@@ -239,7 +239,7 @@ final class MemberDiskTest {
 
     @Test
     void logsThatWereMovedToAVolumeOfTheirOwnAreNotedThere(@TempDir Path log) throws IOException {
-        disk.entry().beginForming(SELF, FOUNDING);
+        disk.entry().beginForming(SELF, NEW_ENSEMBLE);
         disk.close();
         Files.createDirectories(log.resolve("version-2"));
         Files.writeString(log.resolve("version-2/log.100000001"), "x");

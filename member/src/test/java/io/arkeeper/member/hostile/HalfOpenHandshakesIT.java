@@ -1,6 +1,6 @@
 package io.arkeeper.member.hostile;
 
-import static io.arkeeper.member.testing.PeerMessages.STRANGER;
+import static io.arkeeper.member.testing.PeerMessages.UNKNOWN_ID;
 import static io.arkeeper.member.testing.PeerMessages.electionOpening;
 import static io.arkeeper.member.testing.PeerMessages.notification;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -121,7 +121,7 @@ final class HalfOpenHandshakesIT {
     private void assertElects() throws IOException {
         Issued peer = authority.issue(TestNames.host(1));
         try (Socket socket = new TlsProbe(HOST, ELECTION, Optional.of(peer), authority).connect("TLSv1.3")) {
-            socket.getOutputStream().write(electionOpening(STRANGER, "127.0.0.1:3888"));
+            socket.getOutputStream().write(electionOpening(UNKNOWN_ID, "127.0.0.1:3888"));
             socket.getOutputStream()
                     .write(notification(
                             "server.1=zk-0.zk-headless.test.svc.cluster.local:2888:3888:participant\nversion=0"));

@@ -38,7 +38,7 @@ final class OtherReleaseIT {
                 Socket socket = new Socket("127.0.77.3", 3888)) {
             Object before = config(member);
 
-            socket.getOutputStream().write(PeerMessages.electionOpening(PeerMessages.STRANGER, "127.0.77.9:3888"));
+            socket.getOutputStream().write(PeerMessages.electionOpening(PeerMessages.UNKNOWN_ID, "127.0.77.9:3888"));
             socket.getOutputStream().write(PeerMessages.notification(OTHERS));
 
             await().atMost(DEADLINE).untilAsserted(() -> assertThat(log.lines())

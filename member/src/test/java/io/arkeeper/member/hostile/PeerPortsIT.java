@@ -56,7 +56,7 @@ final class PeerPortsIT {
     private static void assertElects() throws IOException {
         try (Socket socket = connect(ELECTION)) {
             socket.setSoTimeout(2_000);
-            socket.getOutputStream().write(PeerMessages.electionOpening(PeerMessages.STRANGER, "127.0.0.1:3888"));
+            socket.getOutputStream().write(PeerMessages.electionOpening(PeerMessages.UNKNOWN_ID, "127.0.0.1:3888"));
             DataInputStream in = new DataInputStream(socket.getInputStream());
             await().atMost(DEADLINE)
                     .ignoreExceptionsInstanceOf(SocketTimeoutException.class)
@@ -97,7 +97,7 @@ final class PeerPortsIT {
     void aPortNumberTooHighLeavesTheElectionPortOpen() throws Exception {
         try (TestMember member = ready()) {
             assertElects();
-            send(ELECTION, PeerMessages.electionOpening(PeerMessages.STRANGER, "127.0.0.1:70000"));
+            send(ELECTION, PeerMessages.electionOpening(PeerMessages.UNKNOWN_ID, "127.0.0.1:70000"));
             assertElects();
             assertThat(metric(member, "arkeeper_refused_connections_total{key=\"election_malformed\""))
                     .endsWith(" 1.0");
@@ -110,7 +110,7 @@ final class PeerPortsIT {
             for (String config : List.of("version=1", "server.x=a:1:2", "server.1=a:1:99999\nversion=1", "group.1=1")) {
                 send(
                         ELECTION,
-                        PeerMessages.electionOpening(PeerMessages.STRANGER, "127.0.0.1:3888"),
+                        PeerMessages.electionOpening(PeerMessages.UNKNOWN_ID, "127.0.0.1:3888"),
                         PeerMessages.notification(config));
             }
             assertElects();

@@ -54,7 +54,7 @@ final class ReplayedMemberLoginIT {
 
         Caller() throws IOException {
             socket.setSoTimeout(Math.toIntExact(DEADLINE.toMillis()));
-            socket.getOutputStream().write(PeerMessages.electionOpening(PeerMessages.STRANGER, "127.0.0.1:3888"));
+            socket.getOutputStream().write(PeerMessages.electionOpening(PeerMessages.UNKNOWN_ID, "127.0.0.1:3888"));
         }
 
         QuorumAuthPacket say(byte... token) throws IOException {

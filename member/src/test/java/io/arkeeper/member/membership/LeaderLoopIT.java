@@ -115,7 +115,7 @@ final class LeaderLoopIT {
             assertThat(ensemble(leader)).doesNotContainKey("lastChange");
 
             try (TestMember second = TestMember.start(TestMember.settings(root, 1, 3));
-                    LogLines log = log()) { // each member that starts sets logging up anew
+                    LogLines log = log()) { // each member that starts sets logging up again
                 awaitChange(leader, "add", added, start);
                 assertThat(events).containsExactly(added);
 

@@ -46,7 +46,7 @@ final class PrometheusMetricsTest {
     }
 
     @Test
-    void aGaugeRegisteredAnewReplacesTheOneOfTheLastElection() {
+    void aGaugeRegisteredAgainReplacesTheOneOfTheLastElection() {
         metrics.getRootContext().registerGauge("synced_followers", () -> 1);
         metrics.getRootContext().registerGauge("synced_followers", () -> 2);
         assertThat(page.page()).contains("synced_followers 2.0").doesNotContain("synced_followers 1.0");

@@ -12,7 +12,7 @@ import org.apache.zookeeper.server.quorum.Vote;
 public final class PeerMessages {
 
     /** An id that no member has: a member answers its messages at once. */
-    public static final long STRANGER = 150;
+    public static final long UNKNOWN_ID = 150;
 
     private PeerMessages() {}
 
@@ -42,7 +42,7 @@ public final class PeerMessages {
 
     /** The vote of an unknown server that looks for a leader. */
     public static byte[] notification(String config) throws IOException {
-        return notification(new Vote(STRANGER, 0, 1, 0), ServerState.LOOKING, config);
+        return notification(new Vote(UNKNOWN_ID, 0, 1, 0), ServerState.LOOKING, config);
     }
 
     /** The vote that a server in this state sends. */

@@ -237,7 +237,7 @@ public final class TestMember implements AutoCloseable {
 
     /** The failure the member ends with, within 20 s. */
     public MemberFailure failure() throws Exception {
-        return end.get(20, TimeUnit.SECONDS).orElseThrow(() -> new AssertionError("it ended in good order"));
+        return end.get(20, TimeUnit.SECONDS).orElseThrow(() -> new AssertionError("it shut down cleanly"));
     }
 
     /** Creates a znode through it. */

@@ -32,8 +32,8 @@ final class MembersContextTest {
 
     private final TestAuthority authority = new TestAuthority("House");
 
-    private TlsStore store(String host, TestAuthority issuer, TestAuthority believed) throws IOException {
-        MountedSecret secret = new MountedSecret(root.resolve(host)).put(issuer.issue(host), issuer, believed);
+    private TlsStore store(String host, TestAuthority issuer, TestAuthority trusted) throws IOException {
+        MountedSecret secret = new MountedSecret(root.resolve(host)).put(issuer.issue(host), issuer, trusted);
         return TlsStore.open(new SecretFiles(secret.directory()), host, InstantSource.system());
     }
 

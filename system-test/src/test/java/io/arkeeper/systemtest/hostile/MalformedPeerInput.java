@@ -7,7 +7,7 @@ import java.util.List;
 /** Malformed messages for the ports between members, with an id that no member has. */
 final class MalformedPeerInput {
 
-    private static final long STRANGER = 200; // no member has this id
+    private static final long UNKNOWN_ID = 200; // no member has this id
     private static final int NOTIFICATIONS = 20;
     private static final List<String> ADDRESSES = List.of(
             "127.0.0.1:70000",
@@ -73,13 +73,13 @@ final class MalformedPeerInput {
     }
 
     private static Bytes opening(String address) {
-        return new Bytes().number(-65536L).number(STRANGER).text(address);
+        return new Bytes().number(-65536L).number(UNKNOWN_ID).text(address);
     }
 
     private static byte[] notification(String config) {
         return new Bytes()
                 .number(0)
-                .number(STRANGER)
+                .number(UNKNOWN_ID)
                 .number(0L)
                 .number(1L)
                 .number(0L)
@@ -119,7 +119,7 @@ final class MalformedPeerInput {
                 .number(16)
                 .number(0L)
                 .number(20)
-                .number(STRANGER)
+                .number(UNKNOWN_ID)
                 .number(0x10000)
                 .number(0L)
                 .number(identities);

@@ -13,11 +13,11 @@ import org.apache.zookeeper.ZooKeeper;
 /** A client that writes and reads in turn, and measures the time. */
 public final class NormalClient implements AutoCloseable {
 
-    private static final String PATH = "/honest";
+    private static final String PATH = "/normal";
 
     private final ZooKeeper client;
     private final Thread thread =
-            Thread.ofPlatform().daemon().name("honest-client").unstarted(this::run);
+            Thread.ofPlatform().daemon().name("normal-client").unstarted(this::run);
     private final List<Long> nanos = Collections.synchronizedList(new ArrayList<>());
     private final List<KeeperException> failures = Collections.synchronizedList(new ArrayList<>());
     private final Duration pause;

@@ -10,12 +10,12 @@ import javax.net.ssl.SSLSocket;
 /** A TLS client that members may reject. */
 public record TlsCaller(SSLContext context) {
 
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     /** Connects, and reads until the member closes the connection or sends nothing for a while. */
     public void call(String address, Target target) {
         try (SSLSocket socket = handshake(address, target, "TLSv1.3")) {
-            socket.setSoTimeout(PATIENCE_MILLIS / 10);
+            socket.setSoTimeout(TIMEOUT_MILLIS / 10);
             socket.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             return; // the member rejected it
@@ -37,7 +37,7 @@ public record TlsCaller(SSLContext context) {
     public SSLSocket handshake(String address, Target target, String protocol) throws IOException {
         Socket plain = new Socket();
         try {
-            plain.connect(new InetSocketAddress(address, target.port()), PATIENCE_MILLIS);
+            plain.connect(new InetSocketAddress(address, target.port()), TIMEOUT_MILLIS);
         } catch (IOException e) {
             plain.close();
             throw e;
@@ -49,7 +49,7 @@ public record TlsCaller(SSLContext context) {
     SSLSocket over(Socket plain, String address, Target target, String protocol) throws IOException {
         try {
             plain.setTcpNoDelay(true); // otherwise what follows the handshake waits 40 ms
-            plain.setSoTimeout(PATIENCE_MILLIS);
+            plain.setSoTimeout(TIMEOUT_MILLIS);
             SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, address, target.port(), true);
             socket.setEnabledProtocols(new String[] {protocol});
             socket.startHandshake();

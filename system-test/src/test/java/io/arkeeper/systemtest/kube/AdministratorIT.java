@@ -34,7 +34,7 @@ final class AdministratorIT {
     }
 
     @Test
-    void whoMayExecMayDoAll_andTheMembersLogTells() {
+    void aUserWithTheRightToExecIsSuperuser_andIsLogged() {
         try (Namespace namespace = cluster.namespace("super")) {
             cluster.apply("""
                     apiVersion: v1
@@ -71,7 +71,7 @@ final class AdministratorIT {
     }
 
     @Test
-    void whoMayNotExecIsToldSo() {
+    void aUserWithoutTheRightToExecIsToldSo() {
         try (Namespace namespace = cluster.namespace("super")) {
             namespace.install(RELEASE, SMALL, "antiAffinity: soft", "servers: 1");
             cluster.apply("""

@@ -43,7 +43,7 @@ final class AuthIT {
 
             namespace.upgrade(RELEASE, SMALL, ANTI_AFFINITY, required("admin"));
             namespace.test(RELEASE);
-            Program.Ended stranger = cluster.tryKubectl(
+            Program.Ended anonymous = cluster.tryKubectl(
                     "-n",
                     namespace.name(),
                     "exec",
@@ -51,8 +51,8 @@ final class AuthIT {
                     "--",
                     "/opt/zookeeper/bin/zkCli.sh",
                     "create",
-                    "/by-nobody");
-            assertThat(stranger.exitCode()).isNotZero();
+                    "/anonymous");
+            assertThat(anonymous.exitCode()).isNotZero();
 
             Map<String, String> pods = namespace.pods(RELEASE);
             secret(namespace, "people", "admin: Zr7uNw2YbKq5Xe9h", "later: Hd6sVb3GmTy8Wc2f");

@@ -39,7 +39,7 @@ final class ChartIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("helms")
-    void defaultsServeInARestrictedNamespace_andAnUpgradeWithoutAChangeRestartsNobody(Cluster byHelm) {
+    void defaultsServeInARestrictedNamespace_andAnUpgradeWithoutAChangeRestartsNoPod(Cluster byHelm) {
         try (Namespace namespace = byHelm.namespace("defaults", "pod-security.kubernetes.io/enforce=restricted")) {
             namespace.install("myzk");
             namespace.test("myzk");
@@ -59,7 +59,7 @@ final class ChartIT {
     }
 
     @Test
-    void aChangeOfASettingRestartsOneAfterAnother_andChrootsRestartNobody() {
+    void aChangeOfASettingRestartsOneAfterAnother_andChrootsRestartNoPod() {
         try (Namespace namespace = cluster.namespace("changes")) {
             namespace.install("myzk", SMALL);
             namespace.zkCli("myzk-zookeeper-0", "create", "/foo", "bar");
@@ -266,7 +266,7 @@ final class ChartIT {
     }
 
     @Test
-    void twoReleasesInANamespace_andTheSameNameInAnother_areStrangers() {
+    void twoReleasesInANamespace_andTheSameNameInAnother_shareNoData() {
         try (Namespace one = cluster.namespace("two");
                 Namespace other = cluster.namespace("other")) {
             one.install("myzk", SMALL, "servers: 1");
@@ -274,10 +274,10 @@ final class ChartIT {
             other.install("myzk", SMALL, "servers: 1");
 
             one.zkCli("myzk-zookeeper-0", "create", "/mine", "1");
-            for (Map.Entry<Namespace, String> stranger : List.of(Map.entry(one, "yourzk"), Map.entry(other, "myzk"))) {
-                assertThat(stranger.getKey().zkCli(stranger.getValue() + "-zookeeper-0", "ls", "/"))
+            for (Map.Entry<Namespace, String> neighbour : List.of(Map.entry(one, "yourzk"), Map.entry(other, "myzk"))) {
+                assertThat(neighbour.getKey().zkCli(neighbour.getValue() + "-zookeeper-0", "ls", "/"))
                         .doesNotContain("mine");
-                stranger.getKey().test(stranger.getValue());
+                neighbour.getKey().test(neighbour.getValue());
             }
             cluster.helm("", "uninstall", "yourzk", "-n", one.name(), "--wait", "--timeout", "8m");
             assertThat(one.zkCli("myzk-zookeeper-0", "get", "/mine")).contains("1");

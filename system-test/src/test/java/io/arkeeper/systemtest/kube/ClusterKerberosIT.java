@@ -42,7 +42,7 @@ final class ClusterKerberosIT {
     }
 
     @Test
-    void whoHasATicketIsServedByEachMember_andNewKeysNeedNoRestart() throws Exception {
+    void aClientWithATicketIsServedByEachMember_andNewKeysNeedNoRestart() throws Exception {
         String address = Cluster.variable("ARKEEPER_TEST_KDC_ADDRESS")
                 .orElseThrow(() -> Cluster.skip("ARKEEPER_TEST_KDC_ADDRESS is not set"));
         try (Kdc kdc = Kdc.make(directory.resolve("kdc"), address);
@@ -60,8 +60,8 @@ final class ClusterKerberosIT {
             String acl =
                     zkCli(namespace, member(namespace, 0), true, "getAcl", "/").output();
             assertThat(acl).contains("'sasl,'somebody@" + Kdc.REALM);
-            Program.Ended nobody = zkCli(namespace, member(namespace, 0), false, "create", "/by-nobody");
-            assertThat(nobody.exitCode()).as(nobody.output()).isNotZero();
+            Program.Ended anonymous = zkCli(namespace, member(namespace, 0), false, "create", "/anonymous");
+            assertThat(anonymous.exitCode()).as(anonymous.output()).isNotZero();
 
             Map<String, String> before = namespace.pods(RELEASE);
             keys(namespace, "members", kdc.keytab(principals(namespace)));

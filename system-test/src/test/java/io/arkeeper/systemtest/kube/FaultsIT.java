@@ -67,7 +67,7 @@ final class FaultsIT {
                         .containsEntry(RELEASE + "-zookeeper-1", before.get(RELEASE + "-zookeeper-1"))
                         .containsEntry(RELEASE + "-zookeeper-2", before.get(RELEASE + "-zookeeper-2"));
                 assertThat(configVersion(namespace))
-                        .as("who is only moved to another node keeps its vote")
+                        .as("a member that is only moved to another node keeps its vote")
                         .isEqualTo(config);
                 writer.assertNothingLost("a drained node");
             } finally {
@@ -128,7 +128,8 @@ final class FaultsIT {
                 names("DOWN");
                 try {
                     for (String pod : namespace.pods(RELEASE).keySet()) {
-                        assertThat(timeUntilNonsenseIsClosed(namespace, pod)).isLessThan(AT_ONCE);
+                        assertThat(timeUntilAMalformedConnectionIsClosed(namespace, pod))
+                                .isLessThan(AT_ONCE);
                     }
                     assertThat(restarts(namespace)).isEqualTo(restartsBefore);
                     String leader = leader(namespace);
@@ -157,7 +158,7 @@ final class FaultsIT {
     }
 
     /** Uses the HTTPS port, which is for other members. */
-    private static Duration timeUntilNonsenseIsClosed(Namespace namespace, String pod) {
+    private static Duration timeUntilAMalformedConnectionIsClosed(Namespace namespace, String pod) {
         String asked = "echo nonsense | nc -w 20 %s 8443".formatted(namespace.field("pod/" + pod, ".status.podIP"));
         long start = System.nanoTime();
         cluster.tryKubectl("-n", namespace.name(), "exec", "writer", "--", "/bin/busybox", "sh", "-c", asked);
@@ -171,12 +172,12 @@ final class FaultsIT {
         assertThat(ended.exitCode()).as(ended.output()).isZero();
     }
 
-    private static Ended drain(String node, String patience) {
+    private static Ended drain(String node, String timeout) {
         return cluster.tryKubectl(
                 "drain",
                 node,
                 "--pod-selector=app.kubernetes.io/component=server,app.kubernetes.io/instance=" + RELEASE,
-                "--timeout=" + patience,
+                "--timeout=" + timeout,
                 "--delete-emptydir-data",
                 "--ignore-daemonsets");
     }
@@ -198,7 +199,8 @@ final class FaultsIT {
     }
 
     private static String leader(Namespace namespace) {
-        return leads(namespace, namespace.pods(RELEASE).keySet()).orElseThrow(() -> new AssertionError("nobody leads"));
+        return leads(namespace, namespace.pods(RELEASE).keySet())
+                .orElseThrow(() -> new AssertionError("no member leads"));
     }
 
     /** The one of these pods that leads. */

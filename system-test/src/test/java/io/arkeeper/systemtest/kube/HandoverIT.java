@@ -55,7 +55,7 @@ final class HandoverIT {
     }
 
     @Test
-    void eachGoesOnWithWhatTheOtherHasMade() throws Exception {
+    void helmAndTheCommandChangeEachOthersReleases() throws Exception {
         Path values = Files.writeString(directory.resolve("values.yaml"), SMALL + "antiAffinity: soft\n");
         try (Namespace namespace = cluster.namespace("handover")) {
             namespace.install(RELEASE, SMALL, "antiAffinity: soft");

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 record Namespace(Cluster cluster, String name) implements AutoCloseable {
 
     /** How long an installation may take on a busy machine. */
-    private static final String PATIENCE = "8m";
+    private static final String TIMEOUT = "8m";
 
     private static final String OUR_CHART = System.getProperty("arkeeper.chart");
 
@@ -31,11 +31,11 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
     }
 
     void installChart(String chart, String release, String... values) {
-        helm("install", chart, release, List.of("--wait", "--timeout", PATIENCE), values);
+        helm("install", chart, release, List.of("--wait", "--timeout", TIMEOUT), values);
     }
 
     void upgrade(String release, String... values) {
-        helm("upgrade", OUR_CHART, release, List.of("--wait", "--timeout", PATIENCE), values);
+        helm("upgrade", OUR_CHART, release, List.of("--wait", "--timeout", TIMEOUT), values);
     }
 
     /** Installs without waiting. */
@@ -68,7 +68,7 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
 
     /** Runs {@code helm test}, which writes and reads through the Service. */
     void test(String release) {
-        String said = cluster.helm("", "test", release, "-n", name, "--timeout", PATIENCE);
+        String said = cluster.helm("", "test", release, "-n", name, "--timeout", TIMEOUT);
         assertThat(said).containsPattern("Phase: +Succeeded");
     }
 

@@ -33,7 +33,7 @@ final class NetworkPolicyIT {
             """;
     private static final String CLIENT = "writer";
     private static final String MONITOR = "prometheus";
-    private static final String STRANGER = "stranger";
+    private static final String UNLISTED = "unlisted";
     private static final int PLAINTEXT_CLIENTS = 2181;
     private static final int TLS_CLIENTS = 2281;
     private static final int ELECTION = 3888;
@@ -52,26 +52,26 @@ final class NetworkPolicyIT {
     }
 
     @Test
-    void clientsMembersAndPrometheusReachWhatTheyNeed_andNobodyElseAnything() {
+    void clientsMembersAndPrometheusReachWhatTheyNeed_andOtherPodsNothing() {
         try (Namespace namespace = cluster.namespace("policy")) {
             namespace.install(RELEASE, OPEN);
             try (Writer writer = Writer.start(namespace, RELEASE, "")) {
-                for (String pod : List.of(MONITOR, STRANGER)) {
+                for (String pod : List.of(MONITOR, UNLISTED)) {
                     run(namespace, pod);
                 }
                 requireEnforcement(namespace);
                 Map<String, String> members = addresses(namespace);
-                for (String pod : List.of(CLIENT, MONITOR, STRANGER)) {
+                for (String pod : List.of(CLIENT, MONITOR, UNLISTED)) {
                     assertReach(namespace, pod, members, PORTS);
                 }
-                assertThat(reaches(namespace, RELEASE + "-zookeeper-0", address(namespace, STRANGER), ELSEWHERE))
+                assertThat(reaches(namespace, RELEASE + "-zookeeper-0", address(namespace, UNLISTED), ELSEWHERE))
                         .isTrue();
 
                 namespace.upgrade(RELEASE, OPEN[0], OPEN[1], OPEN[2], CLOSED);
-                awaitReach(namespace, STRANGER, members, List.of());
+                awaitReach(namespace, UNLISTED, members, List.of());
                 awaitReach(namespace, CLIENT, members, List.of(PLAINTEXT_CLIENTS, TLS_CLIENTS));
                 awaitReach(namespace, MONITOR, members, List.of(HTTP));
-                assertThat(reaches(namespace, RELEASE + "-zookeeper-0", address(namespace, STRANGER), ELSEWHERE))
+                assertThat(reaches(namespace, RELEASE + "-zookeeper-0", address(namespace, UNLISTED), ELSEWHERE))
                         .as("a member reaches what is no member")
                         .isFalse();
 
@@ -79,7 +79,7 @@ final class NetworkPolicyIT {
                 namespace.kubectl("rollout", "restart", "statefulset/" + RELEASE + "-zookeeper");
                 namespace.kubectl("rollout", "status", "statefulset/" + RELEASE + "-zookeeper", "--timeout=8m");
                 namespace.test(RELEASE);
-                awaitReach(namespace, STRANGER, addresses(namespace), List.of());
+                awaitReach(namespace, UNLISTED, addresses(namespace), List.of());
                 writer.assertNothingLost("members restart behind their NetworkPolicy");
             }
         }
@@ -139,7 +139,7 @@ final class NetworkPolicyIT {
                 """.formatted(namespace.name(), MONITOR));
         try {
             await().atMost(FOR_A_POLICY)
-                    .until(() -> !reaches(namespace, STRANGER, address(namespace, MONITOR), ELSEWHERE));
+                    .until(() -> !reaches(namespace, UNLISTED, address(namespace, MONITOR), ELSEWHERE));
         } catch (ConditionTimeoutException e) {
             throw Cluster.skip("its network does not enforce NetworkPolicies");
         }

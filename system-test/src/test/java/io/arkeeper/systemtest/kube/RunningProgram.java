@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
 /** A running program that can be interrupted. */
 final class RunningProgram implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
     private static final Duration POLL = Duration.ofMillis(20); // the exact moment matters
 
     private final List<String> command;
@@ -65,7 +65,7 @@ final class RunningProgram implements AutoCloseable {
     /** Returns once the condition holds. Fails if the program ends before. */
     RunningProgram awaitMoment(String what, BooleanSupplier moment) {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .until(() -> !process.isAlive() || moment.getAsBoolean());
@@ -91,7 +91,7 @@ final class RunningProgram implements AutoCloseable {
     /** Waits until the program ends by itself. */
     Program.Ended awaitEnd() {
         try {
-            if (!process.waitFor(PATIENCE.toMinutes(), TimeUnit.MINUTES)) {
+            if (!process.waitFor(TIMEOUT.toMinutes(), TimeUnit.MINUTES)) {
                 throw new AssertionError(String.join(" ", command) + " did not end; so far: " + told());
             }
             return new Program.Ended(process.exitValue(), told());

@@ -19,7 +19,7 @@ final class ScaleIT {
     private static final String RELEASE = "scale";
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final Duration POLL = Duration.ofMillis(500);
-    private static final int SOMEBODY_ELSE = 6;
+    private static final int CHANGED_BY_ANOTHER = 6;
 
     private static Cluster cluster;
 
@@ -29,7 +29,7 @@ final class ScaleIT {
     }
 
     @Test
-    void upAndDownUnderLoad_nothingIsLostAndNobodyWhoStaysIsRestarted() throws Exception {
+    void upAndDownUnderLoad_nothingIsLostAndNoRemainingMemberRestarts() throws Exception {
         try (Namespace namespace = cluster.namespace("scale")) {
             namespace.install(RELEASE, SMALL, "antiAffinity: soft");
             Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);
@@ -94,7 +94,7 @@ final class ScaleIT {
     }
 
     @Test
-    void ofTwoScaleCommandsAtOnceOneHasTheLastWord() {
+    void ofTwoConcurrentScaleCommandsOneWins() {
         try (Namespace namespace = cluster.namespace("scale")) {
             namespace.install(RELEASE, SMALL, "antiAffinity: soft");
             Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);
@@ -109,7 +109,7 @@ final class ScaleIT {
             Arkeeper.print("exit code", new String[] {"scale", "5"}, up);
             Arkeeper.print("exit code", new String[] {"scale", "1"}, down);
 
-            assertThat(List.of(up.exitCode(), down.exitCode())).containsExactlyInAnyOrder(0, SOMEBODY_ELSE);
+            assertThat(List.of(up.exitCode(), down.exitCode())).containsExactlyInAnyOrder(0, CHANGED_BY_ANOTHER);
             Program.Ended winner = up.exitCode() == 0 ? up : down;
             Program.Ended loser = up.exitCode() == 0 ? down : up;
             assertThat(winner.output()).contains(up.exitCode() == 0 ? "5 of 5 voters serve" : "the only voter serves");

@@ -18,7 +18,7 @@ final class LinkTest {
     }
 
     @Test
-    void whoIsNotHeardStillHears() {
+    void aMemberThatCannotSendStillReceives() {
         assertThat(Link.from(1, 3)).containsExactlyInAnyOrder(new Link(1, 0), new Link(1, 2));
         assertThat(Link.to(1, 3)).containsExactlyInAnyOrder(new Link(0, 1), new Link(2, 1));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Real packets arrive, except over links that are cut. */
 final class NamespaceNetworkST {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1); // a packet takes microseconds
+    private static final Duration TIMEOUT = Duration.ofSeconds(1); // a packet takes microseconds
 
     private NamespaceNetwork network;
 
@@ -62,7 +62,7 @@ final class NamespaceNetworkST {
         long before = packets(listener);
         String send = "for i in 1 2 3 4 5; do echo . > /dev/udp/%s/9; done"
                 .formatted(network.address(MemberId.ofOrdinal(listener)));
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (packets(listener) == before && System.nanoTime() < deadline) {
             Tools.run("", in(speaker, "bash", "-c", send));
         }
@@ -86,7 +86,7 @@ final class NamespaceNetworkST {
     }
 
     @Test
-    void everybodyHearsEverybodyUntilALinkIsCutAndAgainAfterwards() {
+    void packetsArriveExceptWhileTheirLinkIsCut() {
         assertThat(heardBy(0)).containsExactly(1, 2);
 
         network.cut(Set.of(new Link(1, 0)));
@@ -104,7 +104,7 @@ final class NamespaceNetworkST {
     }
 
     @Test
-    void whoMovesIsStillCutOff() {
+    void aMemberWithANewAddressIsStillCutOff() {
         network.cut(Set.of(new Link(1, 0)));
         network.move(MemberId.ofOrdinal(1), network.address(1, 7));
 

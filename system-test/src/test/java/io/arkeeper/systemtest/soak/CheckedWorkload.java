@@ -102,8 +102,8 @@ public final class CheckedWorkload {
     }
 
     /** The number of checked operations. Call it after {@code violations}. */
-    Checked checked() {
-        return new Checked(
+    CheckedCounts checked() {
+        return new CheckedCounts(
                 history.heard(), history.unheard(), history.compareAndSets(), history.refused(), watch.gone(), excused);
     }
 

@@ -127,7 +127,7 @@ final class CheckersTest {
                 .containsExactly(
                         "/r: 'a' is both version 1 and version 2", "/r: version 2 is there after at most 1 writes");
         assertThat(RegisterCheck.violations(List.of(lost("a", 0, 1), write(3, "b", 2, 3))))
-                .as("though nobody read the first of the two")
+                .as("though no client read the first of the two")
                 .containsExactly("/r: version 3 is there after at most 2 writes");
         assertThat(RegisterCheck.violations(List.of(lost("a", 0, 1), write(2, "b", 2, 3))))
                 .isEmpty();
@@ -172,19 +172,19 @@ final class CheckersTest {
                 "/r: a compare-and-set with version 1 was refused although that was the version all the time";
 
         assertThat(RegisterCheck.violations(List.of(before, refused)))
-                .as("nobody wrote any more")
+                .as("no client wrote any more")
                 .containsExactly(violation);
         assertThat(RegisterCheck.violations(List.of(before, refused, write(2, "b", 6, 7))))
                 .as("it was replaced, but later")
                 .containsExactly("/r: a WRITE saw version 2 although version 2 was there before it began", violation);
         assertThat(RegisterCheck.violations(List.of(before, refused, lost("b", 6, 7), read(2, "b", 8, 9))))
-                .as("the same by somebody who heard no answer")
+                .as("the same by a client that got no answer")
                 .containsExactly(violation);
         assertThat(RegisterCheck.violations(List.of(before, lost("b", 2, 3), refused, read(1, "a", 6, 7))))
-                .as("somebody may have replaced it, but it was still there afterwards")
+                .as("a client may have replaced it, but it was still there afterwards")
                 .contains(violation);
         assertThat(RegisterCheck.violations(List.of(before, lostCompareAndSet(0, "b", 2, 3), refused)))
-                .as("nobody who could have")
+                .as("no client could have")
                 .containsExactly(violation);
         assertThat(RegisterCheck.violations(List.of(before, refused, refused)))
                 .as("a refused one replaces nothing")
@@ -205,7 +205,7 @@ final class CheckersTest {
     }
 
     @Test
-    void whatWasRefusedIsSeenByNobody() {
+    void aRefusedWriteMustNotBeRead() {
         assertThat(RegisterCheck.violations(List.of(
                         write(1, "a", 0, 1),
                         write(2, "b", 2, 3),
@@ -222,7 +222,7 @@ final class CheckersTest {
     }
 
     @Test
-    void whatIsExcusedIsCounted() {
+    void permittedStaleReadsAreCounted() {
         List<RegisterOperation> history =
                 List.of(write(1, "a", 0, 1), syncedRead(0, "", 4, 6), syncedRead(1, "a", 4, 6));
 
@@ -313,12 +313,12 @@ final class CheckersTest {
                                         Stream.of(everySecond(0, 12, second -> 1)),
                                         Stream.of(everySecond(15, 22, second -> 1)))
                                 .toArray(EphemeralCheck.Look[]::new)))
-                .as("nobody acknowledged anything in between")
+                .as("no write was acknowledged in between")
                 .isEmpty();
     }
 
     @Test
-    void whatWentInTimeIsCounted() {
+    void ephemeralsThatExpiredInTimeAreCounted() {
         EphemeralCheck check = new EphemeralCheck();
         Map<String, Long> ended = Map.of("/e/1", seconds(1), "/e/2", seconds(1));
 
@@ -328,7 +328,7 @@ final class CheckersTest {
     }
 
     @Test
-    void whatIsCountedAsCheckedIsWhatWasHeard() {
+    void onlyOperationsWithAKnownOutcomeCountAsChecked() {
         History history = new History();
         history.add(write(1, "a", 0, 1));
         history.add(lost("b", 2, 3));
@@ -347,7 +347,7 @@ final class CheckersTest {
     }
 
     @Test
-    void theLongestPauseIsBetweenTwoWritesOfAnybody() {
+    void theLongestPauseIsBetweenTwoWritesOfAnyClients() {
         LongestPause pause = new LongestPause(0);
         pause.acknowledged(10);
         pause.acknowledged(50);

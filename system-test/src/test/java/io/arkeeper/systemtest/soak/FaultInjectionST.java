@@ -69,7 +69,7 @@ final class FaultInjectionST {
     }
 
     @Test
-    void withoutMischiefNothingIsTold() throws Exception {
+    void withoutTamperingNoViolationIsReported() throws Exception {
         CheckedWorkload workload = working("/calm");
         await("ephemeral znodes go")
                 .atMost(DEADLINE)
@@ -82,28 +82,28 @@ final class FaultInjectionST {
     }
 
     @Test
-    void allMischiefIsTold() throws Exception {
-        String root = "/mischief";
+    void eachKindOfTamperingIsReported() throws Exception {
+        String root = "/tampered";
         CheckedWorkload workload = working(root);
         String lost;
         String outlives;
-        try (ZooKeeper mischief = TestEnsemble.connect(member.clients())) {
-            lost = children(mischief, root + "/unique").getFirst();
-            mischief.delete(lost, -1);
-            mischief.multi(madeAnew(root + "/r0"));
+        try (ZooKeeper tamperer = TestEnsemble.connect(member.clients())) {
+            lost = children(tamperer, root + "/unique").getFirst();
+            tamperer.delete(lost, -1);
+            tamperer.multi(recreate(root + "/r0"));
             Stat first = new Stat();
-            byte[] old = mischief.getData(root + "/r2", false, first);
-            eventually(() -> mischief.multi(queueMadeAnew(mischief, root + "/queue")));
+            byte[] old = tamperer.getData(root + "/r2", false, first);
+            eventually(() -> tamperer.multi(recreateQueue(tamperer, root + "/queue")));
             outlives = eventually(() -> {
-                String ephemeral = children(mischief, root + "/alive").getFirst();
-                mischief.multi(madeAnew(ephemeral));
+                String ephemeral = children(tamperer, root + "/alive").getFirst();
+                tamperer.multi(recreate(ephemeral));
                 return ephemeral;
             });
             awaitMoreWork(workload);
-            writtenUntilRead(workload, mischief, root + "/r1", "from nowhere", 0);
-            writtenUntilRead(workload, mischief, root + "/r2", new String(old, UTF_8), first.getVersion());
+            writtenUntilRead(workload, tamperer, root + "/r1", "from nowhere", 0);
+            writtenUntilRead(workload, tamperer, root + "/r2", new String(old, UTF_8), first.getVersion());
         }
-        await("the ephemeral znode is told").atMost(DEADLINE).until(() -> !workload.surprises()
+        await("the ephemeral znode is reported").atMost(DEADLINE).until(() -> !workload.surprises()
                 .isEmpty());
 
         List<String> violations = violations(workload);
@@ -122,9 +122,9 @@ final class FaultInjectionST {
 
     /** Writes until a client reads the value before the next write, because only then is it reported. */
     private static void writtenUntilRead(
-            CheckedWorkload workload, ZooKeeper mischief, String register, String value, int after) {
+            CheckedWorkload workload, ZooKeeper tamperer, String register, String value, int after) {
         await(value + " is read").atMost(DEADLINE).pollInterval(PAUSE).until(() -> {
-            mischief.setData(register, value.getBytes(UTF_8), -1);
+            tamperer.setData(register, value.getBytes(UTF_8), -1);
             return workload.registers().stream()
                     .anyMatch(operation -> operation.isDone()
                             && operation.register().equals(register)
@@ -139,24 +139,24 @@ final class FaultInjectionST {
                 .toList();
     }
 
-    private static List<Op> madeAnew(String path) {
+    private static List<Op> recreate(String path) {
         return List.of(
                 Op.delete(path, -1), Op.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
     }
 
-    private static List<Op> queueMadeAnew(ZooKeeper client, String queue) throws Exception {
+    private static List<Op> recreateQueue(ZooKeeper client, String queue) throws Exception {
         List<Op> operations = new ArrayList<>();
         children(client, queue).forEach(child -> operations.add(Op.delete(child, -1)));
-        operations.addAll(madeAnew(queue));
+        operations.addAll(recreate(queue));
         return operations;
     }
 
     /** Repeats a change that fails because the clients changed the same znodes meanwhile. */
-    private static <T> T eventually(Callable<T> mischief) {
-        return await("mischief is done")
+    private static <T> T eventually(Callable<T> change) {
+        return await("the znodes are changed")
                 .atMost(DEADLINE)
                 .ignoreExceptionsMatching(e -> e instanceof KeeperException || e instanceof NoSuchElementException)
-                .until(mischief, done -> true);
+                .until(change, done -> true);
     }
 
     /** @param sentence with {@code %s} for random parts */

@@ -19,7 +19,7 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
 
     /** For docs/measurements.md. */
     String text(Tally tally) {
-        Checked checked = tally.checked();
+        CheckedCounts checked = tally.checked();
         return String.format(
                 Locale.ROOT,
                 """
@@ -46,7 +46,7 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
 
     /** More details, to check that the run covered what it should. */
     String details(Tally tally) {
-        Checked checked = tally.checked();
+        CheckedCounts checked = tally.checked();
         return """
                 numbers of servers: %s
                 pairs of faults at once: %d

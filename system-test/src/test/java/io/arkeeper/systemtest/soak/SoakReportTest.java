@@ -60,7 +60,7 @@ final class SoakReportTest {
     }
 
     private static SoakRound.Result result(List<Fault> faults, int pairs, long pauseMillis, List<String> violations) {
-        Checked checked = new Checked(1_000, 10, 200, 40, 3, 2);
+        CheckedCounts checked = new CheckedCounts(1_000, 10, 200, 40, 3, 2);
         return new SoakRound.Result(faults, Set.of(3, 5), pairs, checked, Duration.ofMillis(pauseMillis), violations);
     }
 }

@@ -26,7 +26,7 @@ final class SoakRound {
             List<Fault> faults,
             Set<Integer> sizes,
             int pairs,
-            Checked checked,
+            CheckedCounts checked,
             Duration longestPause,
             List<String> violations) {}
 
@@ -74,7 +74,7 @@ final class SoakRound {
                 ensemble.running().stream().collect(Collectors.toMap(pod -> pod, ensemble::clientsOf));
         violations.addAll(workload.violations(members, injector.doubts()));
         for (String pod : members.keySet()) {
-            violations.addAll(DatabaseCheck.violations(pod, ensemble.pods().data(pod)));
+            violations.addAll(VolumeCheck.violations(pod, ensemble.pods().data(pod)));
         }
         workload.remove(ensemble.clientsOf(ensemble.pod(0)));
         return new Result(

@@ -19,7 +19,7 @@ final class Tally {
     private int rounds;
     private final Set<Integer> sizes = new TreeSet<>();
     private int pairs;
-    private Checked checked = Checked.NOTHING;
+    private CheckedCounts checked = CheckedCounts.NOTHING;
     private Duration longestPause = Duration.ZERO;
     private long seedOfLongestPause;
 
@@ -64,7 +64,7 @@ final class Tally {
         return pairs;
     }
 
-    Checked checked() {
+    CheckedCounts checked() {
         return checked;
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** A registry with one image, which requires a login. */
 final class ImageLookIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60); // the timeout is not tested here
+    private static final Duration TIMEOUT = Duration.ofSeconds(60); // the timeout is not tested here
 
     private HttpServer registry;
     private String host;
@@ -69,7 +69,7 @@ final class ImageLookIT {
     }
 
     private ImageAnswer at(String image, Map<String, byte[]> secrets) {
-        return new ImageLook(PATIENCE).at(host + "/arkeeper/" + image, secrets);
+        return new ImageLook(TIMEOUT).at(host + "/arkeeper/" + image, secrets);
     }
 
     @Test

@@ -93,7 +93,7 @@ final class TlsSecretCheckTest {
     }
 
     @Test
-    void oneThatLacksNames_orIsNotThere_orHoldsNothing() {
+    void aSecretThatLacksNames_isMissing_orIsEmpty() {
         assertThat(check(OBJECTS))
                 .hasValue(new Fail(
                         "tls",

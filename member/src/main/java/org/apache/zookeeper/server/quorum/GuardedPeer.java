@@ -10,7 +10,7 @@ import io.arkeeper.member.admission.LostQuorumDetector;
 import io.arkeeper.member.admission.Notifications.Vote;
 import io.arkeeper.member.admission.PlaintextCheck;
 import io.arkeeper.member.admission.QuorumSecurity;
-import io.arkeeper.member.admission.Refusal;
+import io.arkeeper.member.admission.RefusalReason;
 import io.arkeeper.member.connection.LabelledCounter;
 import io.arkeeper.member.connection.ReadableRequests;
 import io.arkeeper.member.database.DatabaseForClients;
@@ -157,7 +157,8 @@ public class GuardedPeer extends QuorumPeer {
 
     /** Counts the connections and messages of other members that are refused, by port and reason. */
     static CounterSet refused() {
-        Stream<String> reasons = Stream.concat(Stream.of(Refusal.values()).map(Refusal::keyword), Stream.of("login"));
+        Stream<String> reasons =
+                Stream.concat(Stream.of(RefusalReason.values()).map(RefusalReason::keyword), Stream.of("login"));
         return LabelledCounter.of(
                 "arkeeper_refused_connections_total",
                 Stream.concat(

@@ -1,11 +1,11 @@
 package io.arkeeper.core.membership;
 
 /** The end of all faults: all members return, and the plan is followed for as long as it changes anything. */
-final class Recovery {
+final class EndOfFaults {
 
     private static final int MOST_ROUNDS = 40; // each voter leaves or joins once, with an election for each
 
-    private Recovery() {}
+    private EndOfFaults() {}
 
     /** The voters in the end; none if no leader can be elected. */
     static int voters(SimulatedEnsemble start, int wanted) {

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a program and waits for it. */
-final class Commands {
+final class Programs {
 
-    private Commands() {}
+    private Programs() {}
 
     /**
      * Runs a program and returns its output.

@@ -12,12 +12,12 @@ import java.util.Optional;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Reads a member's volume from beginning to end as {@code arkeeper member check} does, while the member serves. */
-final class DatabaseCheck {
+final class VolumeCheck {
 
     /** A record that is being written looks like damage for a moment, and files may be deleted while they are read. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private DatabaseCheck() {}
+    private VolumeCheck() {}
 
     /**
      * The damage in the database. A record that is incomplete because the member was killed was never acknowledged, so
@@ -25,7 +25,7 @@ final class DatabaseCheck {
      */
     static List<String> violations(String member, Path volume) throws IOException {
         try {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> damage(volume).isEmpty());
             return List.of();

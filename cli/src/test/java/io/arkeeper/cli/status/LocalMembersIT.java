@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class MembersIT {
+final class LocalMembersIT {
 
     private static final String ANSWER = """
             {"target":"the ConfigMap wants 3","step":{"kind":"wait","reason":"waiting for myzk-zookeeper-1 (not connected)"}}
@@ -60,11 +60,11 @@ final class MembersIT {
     void theLeaderOfALocalEnsembleReportsItsNextChangeOfTheMembership() {
         Map<String, MemberReport> alone = Map.of("myzk-zookeeper-0", Views.leads(1, 1));
 
-        assertThat(Members.membership(instance(3), alone))
+        assertThat(LocalMembers.membership(instance(3), alone))
                 .contains(new MembershipView(
                         "wait", "waiting for myzk-zookeeper-1 (not connected)", "the ConfigMap wants 3"));
-        assertThat(Members.membership(instance(1), alone)).isEmpty();
-        assertThat(Members.membership(instance(3), Map.of("myzk-zookeeper-0", Views.looks(1, 1))))
+        assertThat(LocalMembers.membership(instance(1), alone)).isEmpty();
+        assertThat(LocalMembers.membership(instance(3), Map.of("myzk-zookeeper-0", Views.looks(1, 1))))
                 .isEmpty();
     }
 
@@ -78,7 +78,7 @@ final class MembersIT {
                 servers,
                 Map.of(Instance.HTTP, leader.getAddress().getPort()),
                 Optional.empty(),
-                IntStream.range(0, servers).mapToObj(MembersIT::pod).toList());
+                IntStream.range(0, servers).mapToObj(LocalMembersIT::pod).toList());
     }
 
     private static PodStatus pod(int ordinal) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands for an offline site in a network where only the registry can be reached. They must not send a
  * packet to any other host, not even to a DNS server.
  */
-final class BundleContextIT {
+final class OfflineCommandsIT {
 
     private static final Path CHART =
             Path.of("..", "charts", "zookeeper").toAbsolutePath().normalize();

@@ -14,16 +14,16 @@ import java.util.Properties;
 import picocli.CommandLine;
 
 /** One run of {@code arkeeper bundle} in this process: its exit code and its output. */
-public record FarSideRun(int exitCode, String out, String err) {
+public record OfflineRun(int exitCode, String out, String err) {
 
     /** Runs it to its end. */
-    public static FarSideRun of(
+    public static OfflineRun of(
             Map<String, String> environment, Path state, InputStream input, List<String> arguments) {
         return of(new StringWriter(), environment, state, input, arguments);
     }
 
     /** For a command in another thread: {@code out} has what it has printed so far. */
-    public static FarSideRun of(
+    public static OfflineRun of(
             StringWriter out, Map<String, String> environment, Path state, InputStream input, List<String> arguments) {
         StringWriter err = new StringWriter();
         ShortErrors errors = new ShortErrors();
@@ -36,6 +36,6 @@ public record FarSideRun(int exitCode, String out, String err) {
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true));
         int exitCode = command.execute(arguments.toArray(String[]::new));
-        return new FarSideRun(exitCode, out.toString(), err.toString());
+        return new OfflineRun(exitCode, out.toString(), err.toString());
     }
 }

@@ -3,7 +3,7 @@ package io.arkeeper.member.admission;
 import java.util.Locale;
 
 /** Why a connection was closed. */
-public enum Refusal {
+public enum RefusalReason {
     /** It sent something that no member sends. */
     MALFORMED,
     /** TLS failed: no common version or cipher, a certificate that is not a member's, or a malformed record. */
@@ -12,7 +12,7 @@ public enum Refusal {
     SILENT,
     /** Too many connections waited, and it had waited longest. */
     CROWDED_OUT,
-    /** Its address is blocked because of malformed messages. */
+    /** Its address is blocked because of malformed messages. The name is a label of a metric. */
     BARRED;
 
     /** As metrics name it. */

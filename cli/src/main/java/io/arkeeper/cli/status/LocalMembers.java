@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads the reports of all members of a local ensemble at the same time. */
-public final class Members {
+public final class LocalMembers {
 
     static final Duration TIMEOUT = Duration.ofSeconds(2); // a paused member never answers, a busy one within this time
 
-    private Members() {}
+    private LocalMembers() {}
 
     /** The reports of the members that answered, by pod and in the order of the pods. */
     public static Map<String, MemberReport> ask(Instance instance) {

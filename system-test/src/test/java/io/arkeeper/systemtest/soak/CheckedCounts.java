@@ -10,12 +10,12 @@ package io.arkeeper.systemtest.soak;
  * @param ephemerals ephemeral znodes that disappeared in time while faults happened
  * @param excused stale reads after a {@code sync} that are no violation
  */
-record Checked(long heard, long unheard, long compareAndSets, long refused, long ephemerals, long excused) {
+record CheckedCounts(long heard, long unheard, long compareAndSets, long refused, long ephemerals, long excused) {
 
-    static final Checked NOTHING = new Checked(0, 0, 0, 0, 0, 0);
+    static final CheckedCounts NOTHING = new CheckedCounts(0, 0, 0, 0, 0, 0);
 
-    Checked plus(Checked other) {
-        return new Checked(
+    CheckedCounts plus(CheckedCounts other) {
+        return new CheckedCounts(
                 heard + other.heard,
                 unheard + other.unheard,
                 compareAndSets + other.compareAndSets,

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command as a process, with the registry that most private registries are based on. */
-final class PushIT {
+final class PushCommandIT {
 
     private static final int LAYER = 24 << 20;
     private static final List<Integer> LIKE_OURS =

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The part of an API server that Helm uses before jane is denied access to Secrets. */
-public final class ApiServer implements AutoCloseable {
+/** The part of an API server that Helm uses before the test user is denied access to Secrets. */
+public final class FakeApiServer implements AutoCloseable {
 
     private static final int OK = 200;
     private static final int FORBIDDEN = 403;
@@ -22,7 +22,7 @@ public final class ApiServer implements AutoCloseable {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final String denied;
 
-    private ApiServer(String denied) {
+    private FakeApiServer(String denied) {
         this.denied = denied;
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -34,8 +34,8 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** @param verb what jane may not do, as in {@code list} */
-    public static ApiServer denying(String verb) {
-        return new ApiServer(verb);
+    public static FakeApiServer denying(String verb) {
+        return new FakeApiServer(verb);
     }
 
     public String address() {

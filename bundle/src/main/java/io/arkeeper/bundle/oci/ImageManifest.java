@@ -11,25 +11,26 @@ import java.util.TreeMap;
  *
  * @param subject the manifest that this one refers to, e.g. the one it signs
  */
-public record Manifest(
+public record ImageManifest(
         Optional<MediaType> artifactType,
         Descriptor config,
         List<Descriptor> layers,
         Optional<Descriptor> subject,
         SortedMap<String, String> annotations) {
 
-    public Manifest {
+    public ImageManifest {
         layers = List.copyOf(layers);
         annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
     }
 
-    public static Manifest image(Descriptor config, List<Descriptor> layers, SortedMap<String, String> annotations) {
-        return new Manifest(Optional.empty(), config, layers, Optional.empty(), annotations);
+    public static ImageManifest image(
+            Descriptor config, List<Descriptor> layers, SortedMap<String, String> annotations) {
+        return new ImageManifest(Optional.empty(), config, layers, Optional.empty(), annotations);
     }
 
-    public static Manifest read(String place, byte[] bytes) {
+    public static ImageManifest read(String place, byte[] bytes) {
         JsonObject json = JsonObject.read(place, bytes);
-        return new Manifest(
+        return new ImageManifest(
                 json.optionalText("artifactType").map(MediaType::new),
                 Descriptor.from(json.object("config")),
                 json.objects("layers").stream().map(Descriptor::from).toList(),

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +35,7 @@ public final class AptSource {
     /**
      * @param directory the DebDirectory to fill
      * @param suite e.g. {@code trixie}; its updates and security suites are used as well
-     * @param mirror replaces the mirror of the machine's sources; the security suite is not used then
+     * @param mirror replaces the mirror of the machine's sources; the security suite is looked for beside it
      */
     public AptSource(Path directory, Path keyring, String suite, String architecture, Optional<String> mirror) {
         this.directory = directory;
@@ -49,8 +50,11 @@ public final class AptSource {
         Path lists = Files.createDirectories(state().resolve("lists/partial")).getParent();
         Files.createDirectories(state().resolve("cache/archives/partial"));
         Files.writeString(state().resolve("status"), "");
-        Files.writeString(sourceList(), sources());
-        apt(state(), List.of("update"));
+        if (mirror.isPresent()) {
+            fetchIndexesOfMirror(mirror.get());
+        } else {
+            fetchIndexes(machinesMirror(), find("/debian-security/?$"));
+        }
         Files.createDirectories(directory);
         deleteIndexes();
         try (Stream<Path> files = Files.list(lists)) {
@@ -94,33 +98,46 @@ public final class AptSource {
         return state().resolve("sources.list");
     }
 
-    private String sources() throws IOException {
-        String archive = mirror.isPresent() ? mirror.get() : machines("/debian/?$", "a Debian mirror");
-        Optional<String> security = mirror.isPresent() ? Optional.empty() : find("/debian-security/?$");
-        StringBuilder lines = new StringBuilder();
-        lines.append(line(archive, suite)).append(line(archive, suite + "-updates"));
-        security.ifPresent(uri -> lines.append(line(uri, suite + "-security")));
-        return lines.toString();
+    private void fetchIndexesOfMirror(String archive) throws IOException {
+        try {
+            fetchIndexes(archive, securityArchiveBeside(archive));
+        } catch (BundleFailure e) {
+            fetchIndexes(archive, Optional.empty()); // not every mirror has a security archive
+        }
+    }
+
+    /** Mirrors keep {@code debian-security} beside {@code debian}. Without a path, the suffix would name another host. */
+    static Optional<String> securityArchiveBeside(String archive) {
+        String uri = archive.replaceFirst("/+$", "");
+        return uri.matches("[^/]*//[^/]*") ? Optional.empty() : Optional.of(uri + "-security");
+    }
+
+    private void fetchIndexes(String archive, Optional<String> security) throws IOException {
+        Files.writeString(
+                sourceList(),
+                line(archive, suite)
+                        + line(archive, suite + "-updates")
+                        + security.map(uri -> line(uri, suite + "-security")).orElse(""));
+        apt(state(), List.of("update"));
     }
 
     private String line(String uri, String suiteName) {
         return "deb [signed-by=%s arch=%s] %s %s main%n".formatted(keyring, architecture, uri, suiteName);
     }
 
-    private String machines(String pattern, String what) throws IOException {
-        return find(pattern)
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.ENVIRONMENT,
-                        "apt's sources on this machine have no %s; give one with --debian-mirror, or packages with --debs"
-                                .formatted(what)));
+    private String machinesMirror() throws IOException {
+        return find("/debian/?$")
+                .orElseThrow(
+                        () -> new BundleFailure(
+                                BundleFailure.Kind.ENVIRONMENT,
+                                "apt's sources on this machine have no Debian mirror; give one with --debian-mirror, or packages with --debs"));
     }
 
     private Optional<String> find(String pattern) throws IOException {
         List<String> command = List.of("apt-get", "indextargets", "--format", "$(REPO_URI)", "Created-By: Packages");
         return run(directory, command)
                 .lines()
-                .filter(uri ->
-                        java.util.regex.Pattern.compile(pattern).matcher(uri).find())
+                .filter(uri -> Pattern.compile(pattern).matcher(uri).find())
                 .findFirst();
     }
 

@@ -74,6 +74,11 @@ public final class DebDirectory {
         return newest;
     }
 
+    /** Whether one of the indexes is that of a security suite. */
+    public boolean hasSecurityUpdates() throws IOException {
+        return inReleases().stream().anyMatch(file -> file.toString().endsWith("-security_" + IN_RELEASE));
+    }
+
     /** Whether the file exists and matches its digest. */
     public boolean has(PackageRecord record) throws IOException {
         Path file = fileOf(record);

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Gets Debian packages from the cache or the network, and verifies them either way.
@@ -21,11 +23,14 @@ final class Downloads {
 
     private final ImageRequest request;
     private final Processor processor;
+    private final Consumer<String> warnings;
     private boolean refresh;
+    private boolean warned;
 
-    Downloads(ImageRequest request, Processor processor) {
+    Downloads(ImageRequest request, Processor processor, Consumer<String> warnings) {
         this.request = request;
         this.processor = processor;
+        this.warnings = warnings;
         this.refresh = request.refresh();
     }
 
@@ -40,6 +45,12 @@ final class Downloads {
             refresh = false;
         }
         List<PackageRecord> records = debs.newest(names, processor.debianName());
+        if (!warned && !debs.hasSecurityUpdates()) {
+            warned = true;
+            warnings.accept(("the image lacks Debian's security updates, because %s has no index of %s-security;"
+                            + " build with --refresh --debian-mirror URL, for a mirror that also has URL-security")
+                    .formatted(directory, DebianBase.SUITE));
+        }
         if (online) {
             List<PackageRecord> missing = new ArrayList<>();
             for (PackageRecord record : records) {
@@ -62,7 +73,7 @@ final class Downloads {
         if (!Files.isDirectory(directory)) {
             return false;
         }
-        try (java.util.stream.Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.anyMatch(file -> file.getFileName().toString().endsWith("InRelease"));
         }
     }

@@ -107,7 +107,7 @@ public final class ImageBuilder {
     private PlatformImage build(Platform platform, ImageName name) throws IOException {
         Processor processor = Processor.of(platform);
         boolean own = Processor.here().equals(Optional.of(processor));
-        Downloads downloads = new Downloads(request, processor);
+        Downloads downloads = new Downloads(request, processor, progress::warn);
         LayerFiles files = new LayerFiles(created);
         List<Layer> layers = new ArrayList<>();
         List<PackageRecord> packages = new ArrayList<>();

@@ -12,10 +12,15 @@ public interface ImageProgress {
 
         @Override
         public void finished(Platform platform, Layer layer) {}
+
+        @Override
+        public void warn(String warning) {}
     };
 
     /** A step starts, e.g. {@code link a Java runtime}. */
     void started(Platform platform, String step);
 
     void finished(Platform platform, Layer layer);
+
+    void warn(String warning);
 }

@@ -21,13 +21,16 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.bouncycastle.bcpg.ArmoredOutputStream;
 import org.bouncycastle.bcpg.HashAlgorithmTags;
 import org.bouncycastle.bcpg.PublicKeyAlgorithmTags;
+import org.bouncycastle.bcpg.sig.KeyFlags;
 import org.bouncycastle.crypto.generators.Ed25519KeyPairGenerator;
 import org.bouncycastle.crypto.params.Ed25519KeyGenerationParameters;
 import org.bouncycastle.openpgp.PGPException;
 import org.bouncycastle.openpgp.PGPKeyPair;
+import org.bouncycastle.openpgp.PGPPublicKey;
 import org.bouncycastle.openpgp.PGPPublicKeyRing;
 import org.bouncycastle.openpgp.PGPSignature;
 import org.bouncycastle.openpgp.PGPSignatureGenerator;
+import org.bouncycastle.openpgp.PGPSignatureSubpacketGenerator;
 import org.bouncycastle.openpgp.operator.bc.BcPGPContentSignerBuilder;
 import org.bouncycastle.openpgp.operator.bc.BcPGPKeyPair;
 
@@ -43,7 +46,23 @@ public final class TestArchive {
     public TestArchive(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.key = newKey();
-        Files.write(keyring(), new PGPPublicKeyRing(List.of(key.getPublicKey())).getEncoded());
+        Files.write(keyring(), new PGPPublicKeyRing(List.of(selfSigned(key))).getEncoded());
+    }
+
+    /** apt accepts no key without a signed user ID. */
+    private static PGPPublicKey selfSigned(PGPKeyPair key) throws IOException {
+        PGPPublicKey bare = key.getPublicKey();
+        try {
+            PGPSignatureGenerator generator = new PGPSignatureGenerator(
+                    new BcPGPContentSignerBuilder(bare.getAlgorithm(), HashAlgorithmTags.SHA512), bare);
+            generator.init(PGPSignature.POSITIVE_CERTIFICATION, key.getPrivateKey());
+            PGPSignatureSubpacketGenerator usage = new PGPSignatureSubpacketGenerator();
+            usage.setKeyFlags(KeyFlags.CERTIFY_OTHER | KeyFlags.SIGN_DATA);
+            generator.setHashedSubpackets(usage.generate());
+            return PGPPublicKey.addCertification(bare, "test", generator.generateCertification("test", bare));
+        } catch (PGPException e) {
+            throw new IOException(e);
+        }
     }
 
     private static PGPKeyPair newKey() throws IOException {
@@ -112,6 +131,20 @@ public final class TestArchive {
                  %s %d main/binary-amd64/Packages
                 """.formatted(Digest.of(packages()).hex(), Files.size(packages()));
         Files.write(inRelease(), clearSigned(release, HashAlgorithmTags.SHA512));
+    }
+
+    /** Publishes a suite with one package below {@code root}, in the layout of a mirror. */
+    public void publishMirror(Path root, String suite, String name, String version) throws IOException {
+        publish(deb(name, version, Map.of()));
+        String file = "%s_%s_amd64.deb".formatted(name, version);
+        move(directory.resolve(file), root.resolve("pool/main", file));
+        move(inRelease(), root.resolve("dists", suite, "InRelease"));
+        move(packages(), root.resolve("dists", suite, "main/binary-amd64/Packages"));
+    }
+
+    private static void move(Path from, Path to) throws IOException {
+        Files.createDirectories(to.getParent());
+        Files.move(from, to);
     }
 
     public byte[] clearSigned(String text, int hash) throws IOException {

@@ -27,6 +27,12 @@ public record ImageLines(PrintWriter out) implements ImageProgress {
         out.flush();
     }
 
+    @Override
+    public void warn(String warning) {
+        out.println("warning: " + warning);
+        out.flush();
+    }
+
     /** Formats a size for people. */
     public static String mebibytes(long bytes) {
         return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));

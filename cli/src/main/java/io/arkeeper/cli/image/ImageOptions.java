@@ -37,7 +37,8 @@ public final class ImageOptions {
     @Option(
             names = "--debian-mirror",
             paramLabel = "URL",
-            description = "Fetch Debian packages from this mirror (default: the mirror of this machine's apt).")
+            description = "Fetch Debian packages from this mirror, and security updates from URL-security"
+                    + " (default: the mirror of this machine's apt).")
     Optional<String> debianMirror;
 
     @Option(

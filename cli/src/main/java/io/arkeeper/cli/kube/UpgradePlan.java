@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
  * @param scaling the old and the new number of voters, if that changes
  * @param observers the same of observers
  * @param renewals certificates that the chart renews
+ * @param warnings clients that it cuts off
  * @param refusals why it cannot work; nothing is changed then
  */
 public record UpgradePlan(
@@ -31,6 +32,7 @@ public record UpgradePlan(
         Optional<Scaling> scaling,
         Optional<Scaling> observers,
         List<Renewal> renewals,
+        List<String> warnings,
         List<String> refusals) {
 
     /** A change of the number of members. */
@@ -87,6 +89,7 @@ public record UpgradePlan(
                 scaling(replicas(oldSet), replicas(newSet)).filter(change -> oldSet.isPresent() && newSet.isPresent()),
                 scaling(replicas(before.observers()), replicas(after.observers())),
                 List.copyOf(renewals),
+                ClosedClientPorts.warnings(before, after),
                 List.copyOf(refusals));
     }
 
@@ -222,7 +225,7 @@ public record UpgradePlan(
         return templates;
     }
 
-    /** For the user: every change, then its effect on the pods. */
+    /** For the user: every change, then its effect on pods and clients. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         objects.forEach((id, changes) -> {
@@ -235,6 +238,7 @@ public record UpgradePlan(
         scaling.ifPresent(change -> lines.add("%d members become %d".formatted(change.from(), change.to())));
         observers.ifPresent(change -> lines.add("%d observers become %d".formatted(change.from(), change.to())));
         lines.add(restarts.isEmpty() ? "no pod restarts" : "restart one after another: " + String.join(", ", restarts));
+        warnings.forEach(warning -> lines.add("warning: " + warning));
         return lines;
     }
 }

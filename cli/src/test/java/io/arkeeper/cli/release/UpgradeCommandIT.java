@@ -70,6 +70,27 @@ final class UpgradeCommandIT {
     }
 
     @Test
+    void turningTlsOnWarnsBeforeTheQuestion_unlessClientPortStaysOpen() throws IOException {
+        cluster = FakeCluster.installed(new HelmSecret(1, "deployed", LONG_AGO, Map.of(), rendered(Map.of())));
+
+        assertThat(run("upgrade --set tls.enabled=true").out())
+                .containsSubsequence(
+                        "warning: this closes clientPort and cuts off every client that connects without TLS",
+                        "--set tls.plaintextClients=true",
+                        "Continue?");
+        assertThat(run("upgrade --set tls.enabled=true,tls.plaintextClients=true")
+                        .out())
+                .contains("Continue?")
+                .doesNotContain("warning");
+    }
+
+    @Test
+    void turningTlsOffWarns() {
+        assertThat(run("upgrade --dry-run --set tls.enabled=false").out())
+                .contains("warning: this closes secureClientPort and cuts off every client that connects with TLS");
+    }
+
+    @Test
     void certificatesThatAreDueAreRenewed() {
         cluster.annotating("myzk-zookeeper-tls", "arkeeper.io/renew-after", "1790000000");
 

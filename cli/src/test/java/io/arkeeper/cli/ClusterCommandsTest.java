@@ -2,6 +2,7 @@ package io.arkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.kube.ClusterFailure;
 import io.arkeeper.cli.kube.ClusterFailure.Kind;
@@ -199,6 +200,15 @@ final class ClusterCommandsTest {
                 .contains("restarting myzk-zookeeper-1, a follower\n")
                 .contains("restarting myzk-zookeeper-2, the leader, last of all\n")
                 .endsWith("every member was restarted, and all serve\n");
+    }
+
+    @Test
+    void rollOnATerminalDoesNotBlameTheBudgetForEvictionsThatSucceed() {
+        CliContext cli = Run.withCluster(state, FakeCluster.withEnsemble(), "");
+        CliContext terminal =
+                new CliContext(cli.installation(), cli.state(), cli.input(), true, cli.kubeconfigs(), cli.clusters());
+
+        assertThat(Run.of(terminal, "roll").out()).contains("restarting").doesNotContain("PodDisruptionBudget");
     }
 
     @Test

@@ -121,8 +121,11 @@ public final class RollCommand extends ReleaseCommand {
                         say("restarting %s, %s".formatted(restart.pod(), restart.why()));
                         sinceProgress = Stopwatch.sinceNow();
                         awaitEnd(connection, now, restart.pod());
+                        reason = "waiting until %s is replaced".formatted(restart.pod());
+                    } else {
+                        reason = "the PodDisruptionBudget does not allow the eviction of %s yet"
+                                .formatted(restart.pod());
                     }
-                    reason = "the PodDisruptionBudget does not allow the eviction of %s yet".formatted(restart.pod());
                 }
                 case Wait wait -> reason = wait.reason();
             }

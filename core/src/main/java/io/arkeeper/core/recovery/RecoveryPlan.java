@@ -2,7 +2,6 @@ package io.arkeeper.core.recovery;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
-import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.recovery.DiskReport.Holds;
 import io.arkeeper.core.recovery.DiskReport.Silent;
@@ -237,11 +236,16 @@ public sealed interface RecoveryPlan {
          * that answers has.
          */
         private List<String> notInConfiguration(EnsembleConfig config) {
+            String voters = statefulSetOf(candidates().findAny().orElseThrow().pod());
             return members.keySet().stream()
-                    .filter(pod -> isSilent(pod) && !MemberIdentity.isObserverPod(pod))
+                    .filter(pod -> isSilent(pod) && statefulSetOf(pod).equals(voters))
                     .filter(pod -> config.seats().values().stream()
                             .noneMatch(seat -> seat.podName().equals(pod)))
                     .toList();
+        }
+
+        private static String statefulSetOf(String pod) {
+            return pod.substring(0, pod.lastIndexOf('-'));
         }
 
         private boolean isSilent(String pod) {

@@ -15,6 +15,7 @@ import io.arkeeper.core.recovery.RecoveryPlan.Refuse;
 import io.arkeeper.core.recovery.RecoveryPlan.Why;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -173,6 +174,32 @@ final class RecoveryPlanTest {
         assertThat(RecoveryPlan.of(members(data(0, E1 + 1), EMPTIED, EMPTIED, AWAY), OperatorChoices.NONE))
                 .as("two of four are no quorum")
                 .isInstanceOf(Reform.class);
+    }
+
+    @Test
+    void silentVotersCountAndSilentObserversDoNot_alsoIfTheEnsemblesNameEndsInObserver() {
+        EnsembleConfig config =
+                new Topology("test", "x-observer", "x-headless", "cluster.local", Ports.DEFAULT, 3).initialConfig();
+        DiskSummary left = new DiskSummary(
+                MemberId.ofOrdinal(0),
+                "x-observer-0",
+                true,
+                1,
+                1,
+                E1,
+                E1,
+                Optional.empty(),
+                Optional.of(config),
+                Optional.empty(),
+                Optional.empty());
+        SortedMap<String, DiskReport> members = new TreeMap<>(
+                Map.of("x-observer-0", new Holds(left, false), "x-observer-1", EMPTIED, "x-observer-2", EMPTIED));
+
+        members.putAll(Map.of("x-observer-observer-0", AWAY, "x-observer-observer-1", AWAY));
+        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE)).isInstanceOf(Reform.class);
+
+        members.putAll(Map.of("x-observer-3", AWAY, "x-observer-4", AWAY));
+        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE)).isInstanceOf(Refuse.class);
     }
 
     @Test

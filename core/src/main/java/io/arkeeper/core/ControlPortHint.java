@@ -20,7 +20,7 @@ public final class ControlPortHint {
                 .formatted(controlPort);
     }
 
-    /** The port that such an answer names; empty where it is another answer. */
+    /** The port that such an answer names; empty if it is another answer. */
     public static OptionalInt port(String answer) {
         Matcher matcher = PORT.matcher(answer);
         return matcher.find() ? OptionalInt.of(Integer.parseInt(matcher.group(1))) : OptionalInt.empty();

@@ -33,7 +33,7 @@ public record EnsembleConfig(long version, SortedMap<MemberId, Seat> seats) {
      * Reads {@code server.N=} lines; other lines and blank ones are skipped, except {@code version=}, which wins over
      * {@code versionOtherwise}.
      *
-     * @throws InvalidSetting where one of these lines cannot be read
+     * @throws InvalidSetting if one of these lines cannot be read
      */
     public static EnsembleConfig parse(long versionOtherwise, String text) {
         long version = text.lines()

@@ -94,7 +94,7 @@ public final class OwnedKeys {
         return key.startsWith(SYSTEM_PROPERTY) ? key.substring(SYSTEM_PROPERTY.length()) : key;
     }
 
-    /** Why a key cannot be set, as a sentence for the user; empty where it can. */
+    /** Why a key cannot be set, as a sentence for the user; empty if it can. */
     public static Optional<String> refusal(String key) {
         String name = plain(key);
         return OWNED.entrySet().stream()

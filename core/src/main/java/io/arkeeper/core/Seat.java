@@ -18,7 +18,7 @@ public record Seat(MemberId id, String host, int quorumPort, int electionPort, R
     /**
      * Reads a line as ZooKeeper or {@link #line()} wrote it.
      *
-     * @throws InvalidSetting where it does not have that form
+     * @throws InvalidSetting if it does not have that form
      */
     public static Seat parse(String line) {
         Matcher matcher = LINE.matcher(line.strip());

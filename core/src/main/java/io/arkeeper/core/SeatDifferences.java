@@ -15,7 +15,7 @@ public final class SeatDifferences {
     private SeatDifferences() {}
 
     /**
-     * One clause for each difference, none where they agree.
+     * One clause for each difference, none if they agree.
      *
      * @param seat in the configuration that the member starts with
      * @param settings the seat that its settings would give it

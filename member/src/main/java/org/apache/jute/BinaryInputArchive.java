@@ -95,14 +95,14 @@ public final class BinaryInputArchive implements InputArchive {
         return in.readDouble();
     }
 
-    /** Null where it is absent, as ZooKeeper's classes expect. */
+    /** Null if it is absent, as ZooKeeper's classes expect. */
     @Override
     public String readString(String tag) throws IOException {
         byte[] text = readBuffer(tag);
         return text == null ? null : new String(text, UTF_8);
     }
 
-    /** Null where it is absent, as ZooKeeper's classes expect. */
+    /** Null if it is absent, as ZooKeeper's classes expect. */
     @Override
     public byte[] readBuffer(String tag) throws IOException {
         int length = in.readInt();
@@ -149,7 +149,7 @@ public final class BinaryInputArchive implements InputArchive {
     @Override
     public void endRecord(String tag) {}
 
-    /** Null where it is absent, as ZooKeeper's classes expect. */
+    /** Null if it is absent, as ZooKeeper's classes expect. */
     @Override
     public Index startVector(String tag) throws IOException {
         int length = in.readInt();

@@ -13,10 +13,10 @@ import java.util.Map;
 public record MetricsPage(Map<String, Double> samples) {
 
     private static final int HTTP = 8080;
-    private static final Duration QUESTION = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     public static MetricsPage of(String address) {
-        return read(HttpGet.from(address, HTTP, "/metrics", QUESTION).body());
+        return read(HttpGet.from(address, HTTP, "/metrics", TIMEOUT).body());
     }
 
     public static MetricsPage read(String page) {

@@ -106,7 +106,6 @@ public sealed interface PodCondition {
         }
     }
 
-    List<String> NOT_SCHEDULED = List.of("FailedScheduling");
     List<String> CLAIM_TROUBLE = List.of("ProvisioningFailed", "FailedBinding", "WaitForFirstConsumer");
     List<String> START_TROUBLE =
             List.of("FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "FailedMapVolume", "Failed");

@@ -13,7 +13,7 @@ import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.preflight.AuthSecretsCheck;
 import io.arkeeper.cli.kube.preflight.Check;
 import io.arkeeper.cli.kube.preflight.FactsReader;
-import io.arkeeper.cli.kube.preflight.ImageLook;
+import io.arkeeper.cli.kube.preflight.ImageLookup;
 import io.arkeeper.cli.kube.preflight.PlacementCheck;
 import io.arkeeper.cli.kube.preflight.Preflight;
 import io.arkeeper.cli.kube.preflight.Requirements;
@@ -111,7 +111,7 @@ public final class PreflightCommand extends ReleaseCommand {
     }
 
     private static FactsReader facts(Connection connection) {
-        return new FactsReader(connection.cluster(), connection.namespace(), new ImageLook(REGISTRY_TIMEOUT)::at);
+        return new FactsReader(connection.cluster(), connection.namespace(), new ImageLookup(REGISTRY_TIMEOUT)::at);
     }
 
     /** Checks only the Secrets with the members' certificates, users and keys. */

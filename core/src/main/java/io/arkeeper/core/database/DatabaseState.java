@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  *
  * @param snapshots by zxid
  * @param logs by zxid
- * @param restorable the last good zxid: everything up to it can be read; -1 where nothing can
- * @param seen the highest zxid found anywhere, damaged or not; -1 where there is none
+ * @param restorable the last good zxid: everything up to it can be read; -1 if nothing can
+ * @param seen the highest zxid found anywhere, damaged or not; -1 if there is none
  * @param lastAt when the last restorable transaction was made, where a log still has it
  * @param lost how many intact transactions are behind the restorable part
  * @param starts whether ZooKeeper would start from it

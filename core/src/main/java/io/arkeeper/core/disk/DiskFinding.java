@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param myid the content of the {@code myid} file, if there is one; not a number is kept as text
  * @param owner the identity written into {@code member.json}, if there is one
  * @param config the newest committed configuration, if there is one
- * @param ensemble the ensemble it belongs to, or the id that an empty volume proposes; empty where that is unknown
+ * @param ensemble the ensemble it belongs to, or the id that an empty volume proposes; empty if that is unknown
  */
 public record DiskFinding(
         DiskContent content,

@@ -16,7 +16,7 @@ public sealed interface PeerStatement {
      * @param servers how many servers the peer expects the ensemble to have
      * @param config the configuration it runs or would start with, if it has one
      * @param serving whether it serves clients as part of a quorum right now
-     * @param ensemble the ensemble of its volume, or the id that its empty volume proposes; empty where that is unknown
+     * @param ensemble the ensemble of its volume, or the id that its empty volume proposes; empty if that is unknown
      */
     record Answered(
             DiskContent content,

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The configuration the leader works towards.
  *
- * @param wanted empty where there is none; then the membership stays as it is
+ * @param wanted empty if there is none; then the membership stays as it is
  * @param reason why there is none, or where it comes from
  */
 public record WantedConfiguration(Optional<EnsembleConfig> wanted, String reason) {

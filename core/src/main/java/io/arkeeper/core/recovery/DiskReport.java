@@ -18,7 +18,7 @@ public sealed interface DiskReport {
      */
     record Holds(DiskSummary disk, boolean serving) implements DiskReport {}
 
-    /** What it holds; empty where it holds nothing or that is unknown. */
+    /** What it holds; empty if it holds nothing or that is unknown. */
     default Optional<DiskSummary> data() {
         return this instanceof Holds holds ? Optional.of(holds.disk()) : Optional.empty();
     }

@@ -165,7 +165,7 @@ public sealed interface RecoveryPlan {
                                             .collect(Collectors.joining("; ")))));
         }
 
-        /** The volumes that may belong to the same ensemble as the one the operator named; all where none is named. */
+        /** The volumes that may belong to the same ensemble as the one the operator named; all if none is named. */
         private List<DiskSummary> sameEnsemble() {
             Optional<DiskSummary> named = choices.from().flatMap(pod -> disks.stream()
                     .filter(disk -> disk.pod().equals(pod))

@@ -32,7 +32,7 @@ record PemBlock(String label, String headers, String base64) {
         return blocks;
     }
 
-    /** @throws IllegalArgumentException where it is not base64 */
+    /** @throws IllegalArgumentException if it is not base64 */
     byte[] bytes() {
         return Base64.getMimeDecoder().decode(base64);
     }

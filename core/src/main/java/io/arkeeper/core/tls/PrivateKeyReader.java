@@ -24,7 +24,7 @@ final class PrivateKeyReader {
 
     private PrivateKeyReader() {}
 
-    /** @throws InvalidSetting where there is no key that can be used as it is */
+    /** @throws InvalidSetting if there is no key that can be used as it is */
     static PrivateKey read(String file, String text) {
         List<PemBlock> keys = PemBlock.read(text).stream()
                 .filter(block -> block.label().endsWith("PRIVATE KEY"))

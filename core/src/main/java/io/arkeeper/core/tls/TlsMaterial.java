@@ -129,7 +129,7 @@ public record TlsMaterial(List<X509Certificate> chain, PrivateKey key, List<X509
                 .formatHex(certificate().getSerialNumber().toByteArray());
     }
 
-    /** Why it cannot be used for these hosts at this time, a sentence each; empty where it can. */
+    /** Why it cannot be used for these hosts at this time, a sentence each; empty if it can. */
     public List<String> problems(Collection<String> hosts, Instant now) {
         List<String> problems = new ArrayList<>();
         if (!matches()) {

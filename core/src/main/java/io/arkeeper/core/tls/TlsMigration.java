@@ -40,7 +40,7 @@ public final class TlsMigration {
     /**
      * Whether a member uses TLS with a peer.
      *
-     * @param peer what the peer said last; empty where it has not answered yet
+     * @param peer what the peer said last; empty if it has not answered yet
      */
     public static boolean speaks(TlsState own, Optional<TlsState> peer) {
         if (own.required()) {

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 final class RecoveryPlanTest {
 
     private static final long E1 = 0x100000000L;
-    private static final DiskReport AWAY = new Silent("no answer");
-    private static final DiskReport EMPTIED = new Empty();
+    private static final DiskReport DOWN = new Silent("no answer");
+    private static final DiskReport EMPTY = new Empty();
 
     private static EnsembleConfig config(int voters) {
         return new Topology("test", "zk", "zk-headless", "cluster.local", Ports.DEFAULT, voters).initialConfig();
@@ -75,14 +75,14 @@ final class RecoveryPlanTest {
     void theOneDiskThatIsLeftIsTaken() {
         DiskSummary left = disk(2, 3, 4, E1 + 7, E1 + 7, true);
 
-        assertThat(RecoveryPlan.of(members(EMPTIED, EMPTIED, new Holds(left, false)), OperatorChoices.NONE))
+        assertThat(RecoveryPlan.of(members(EMPTY, EMPTY, new Holds(left, false)), OperatorChoices.NONE))
                 .isEqualTo(new Reform(left, List.of(), 4, List.of()));
     }
 
     @Test
     void noRecoveryWhileAMemberServes() {
         assertThat(RecoveryPlan.of(
-                        members(new Holds(disk(0, 3, 1, E1, E1, true), true), EMPTIED, EMPTIED), OperatorChoices.NONE))
+                        members(new Holds(disk(0, 3, 1, E1, E1, true), true), EMPTY, EMPTY), OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.NOT_NEEDED,
                         "zk-0 serves as part of a quorum, so there is nothing to recover: members that are down or"
@@ -93,7 +93,7 @@ final class RecoveryPlanTest {
     void anObserverIsNeverTheFirst_butWhatOnlyItHoldsIsALoss() {
         DiskSummary voters = disk(2, 3, 1, E1 + 7, E1 + 7, true);
         DiskSummary ahead = observing(E1 + 9);
-        SortedMap<String, DiskReport> members = members(EMPTIED, EMPTIED, new Holds(voters, false));
+        SortedMap<String, DiskReport> members = members(EMPTY, EMPTY, new Holds(voters, false));
         members.put(ahead.pod(), new Holds(ahead, false));
 
         assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
@@ -112,7 +112,7 @@ final class RecoveryPlanTest {
 
     @Test
     void observersAloneAreNothingToFormAnEnsembleFrom() {
-        SortedMap<String, DiskReport> members = members(EMPTIED, EMPTIED, EMPTIED);
+        SortedMap<String, DiskReport> members = members(EMPTY, EMPTY, EMPTY);
         members.put("zk-observer-0", new Holds(observing(E1), false));
 
         assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
@@ -137,7 +137,7 @@ final class RecoveryPlanTest {
 
     @Test
     void aMajorityOfDisksNeedsNoRecovery() {
-        assertThat(RecoveryPlan.of(members(data(0, E1), data(1, E1), EMPTIED), OperatorChoices.NONE))
+        assertThat(RecoveryPlan.of(members(data(0, E1), data(1, E1), EMPTY), OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.NOT_NEEDED,
                         "2 of 3 voters hold data, which is a majority: they elect a leader by themselves. Run"
@@ -146,7 +146,7 @@ final class RecoveryPlanTest {
 
     @Test
     void aSilentMemberMayCompleteAQuorumUntilItIsDeclaredLost() {
-        SortedMap<String, DiskReport> members = members(data(0, E1), AWAY, EMPTIED);
+        SortedMap<String, DiskReport> members = members(data(0, E1), DOWN, EMPTY);
 
         assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
@@ -162,7 +162,7 @@ final class RecoveryPlanTest {
      */
     @Test
     void aSilentMemberCountsAlsoWhereNoRemainingVolumeKnowsIt() {
-        SortedMap<String, DiskReport> five = members(data(0, E1 + 1), EMPTIED, EMPTIED, AWAY, AWAY);
+        SortedMap<String, DiskReport> five = members(data(0, E1 + 1), EMPTY, EMPTY, DOWN, DOWN);
 
         assertThat(RecoveryPlan.of(five, OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
@@ -171,7 +171,7 @@ final class RecoveryPlanTest {
                                 + " quorum. Bring them back; only if a volume is permanently lost, add --lost zk-3"
                                 + " --lost zk-4"));
         assertThat(RecoveryPlan.of(five, lost("zk-3", "zk-4"))).isInstanceOf(Reform.class);
-        assertThat(RecoveryPlan.of(members(data(0, E1 + 1), EMPTIED, EMPTIED, AWAY), OperatorChoices.NONE))
+        assertThat(RecoveryPlan.of(members(data(0, E1 + 1), EMPTY, EMPTY, DOWN), OperatorChoices.NONE))
                 .as("two of four are no quorum")
                 .isInstanceOf(Reform.class);
     }
@@ -193,18 +193,18 @@ final class RecoveryPlanTest {
                 Optional.empty(),
                 Optional.empty());
         SortedMap<String, DiskReport> members = new TreeMap<>(
-                Map.of("x-observer-0", new Holds(left, false), "x-observer-1", EMPTIED, "x-observer-2", EMPTIED));
+                Map.of("x-observer-0", new Holds(left, false), "x-observer-1", EMPTY, "x-observer-2", EMPTY));
 
-        members.putAll(Map.of("x-observer-observer-0", AWAY, "x-observer-observer-1", AWAY));
+        members.putAll(Map.of("x-observer-observer-0", DOWN, "x-observer-observer-1", DOWN));
         assertThat(RecoveryPlan.of(members, OperatorChoices.NONE)).isInstanceOf(Reform.class);
 
-        members.putAll(Map.of("x-observer-3", AWAY, "x-observer-4", AWAY));
+        members.putAll(Map.of("x-observer-3", DOWN, "x-observer-4", DOWN));
         assertThat(RecoveryPlan.of(members, OperatorChoices.NONE)).isInstanceOf(Refuse.class);
     }
 
     @Test
     void aMemberThatAnswersIsNotLost_andAnUnknownPodIsRefused() {
-        SortedMap<String, DiskReport> members = members(data(0, E1), EMPTIED, EMPTIED);
+        SortedMap<String, DiskReport> members = members(data(0, E1), EMPTY, EMPTY);
 
         assertThat(RecoveryPlan.of(members, lost("zk-1")))
                 .isEqualTo(new Refuse(
@@ -229,7 +229,7 @@ final class RecoveryPlanTest {
         DiskSummary newer = disk(4, 5, 4, E1 + 2, E1 + 2, true);
 
         assertThat(RecoveryPlan.of(
-                        members(new Holds(older, false), EMPTIED, EMPTIED, EMPTIED, new Holds(newer, false)),
+                        members(new Holds(older, false), EMPTY, EMPTY, EMPTY, new Holds(newer, false)),
                         OperatorChoices.NONE))
                 .isEqualTo(new Reform(newer, List.of(older), 4, List.of()));
     }
@@ -239,7 +239,7 @@ final class RecoveryPlanTest {
         DiskSummary older = disk(0, 5, 3, E1 + 9, E1 + 9, true);
         DiskSummary newer = disk(4, 5, 4, E1 + 2, E1 + 2, true);
         SortedMap<String, DiskReport> members =
-                members(new Holds(older, false), EMPTIED, EMPTIED, EMPTIED, new Holds(newer, false));
+                members(new Holds(older, false), EMPTY, EMPTY, EMPTY, new Holds(newer, false));
         String loss = "zk-4 reaches epoch 4, 0x100000002, further than zk-0 with epoch 3, 0x100000009: transactions"
                 + " that only it holds are lost";
 
@@ -255,7 +255,7 @@ final class RecoveryPlanTest {
     void aDamagedDiskThatHoldsMoreTakesAnExplicitWordToo() {
         DiskSummary whole = disk(0, 3, 1, E1 + 5, E1 + 5, true);
         DiskSummary damaged = disk(1, 3, 1, E1 + 2, E1 + 8, false);
-        SortedMap<String, DiskReport> members = members(new Holds(whole, false), new Holds(damaged, false), EMPTIED);
+        SortedMap<String, DiskReport> members = members(new Holds(whole, false), new Holds(damaged, false), EMPTY);
 
         assertThat(RecoveryPlan.of(members, OperatorChoices.NONE)).isInstanceOf(Refuse.class);
         assertThat(RecoveryPlan.of(members, new OperatorChoices(Optional.empty(), true, Set.of())))
@@ -266,7 +266,7 @@ final class RecoveryPlanTest {
 
     @Test
     void whereNoDiskIsOfAnyUseNothingIsDone() {
-        assertThat(RecoveryPlan.of(members(EMPTIED, EMPTIED, EMPTIED), OperatorChoices.NONE))
+        assertThat(RecoveryPlan.of(members(EMPTY, EMPTY, EMPTY), OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.NOTHING_LEFT,
                         "no member that answers holds data; bring back a volume with data, for example from a"
@@ -306,7 +306,7 @@ final class RecoveryPlanTest {
                 Optional.empty());
 
         assertThat(RecoveryPlan.of(
-                        members(new Holds(chosen, false), new Holds(promised, false), EMPTIED, EMPTIED, EMPTIED),
+                        members(new Holds(chosen, false), new Holds(promised, false), EMPTY, EMPTY, EMPTY),
                         OperatorChoices.NONE))
                 .isInstanceOf(Reform.class)
                 .extracting(plan -> ((Reform) plan).epoch())
@@ -317,7 +317,7 @@ final class RecoveryPlanTest {
     void disksOfDifferentEnsemblesAreNotComparedAndOnlyAPersonChooses() {
         DiskSummary ours = of("00000000000000f1", disk(0, 3, 1, E1 + 7, E1 + 7, true));
         DiskSummary stray = of("00000000000000f2", disk(1, 3, 9, 9 * E1, 9 * E1, true));
-        SortedMap<String, DiskReport> members = members(new Holds(ours, false), new Holds(stray, false), EMPTIED);
+        SortedMap<String, DiskReport> members = members(new Holds(ours, false), new Holds(stray, false), EMPTY);
 
         assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
@@ -410,7 +410,7 @@ final class RecoveryPlanTest {
     }
 
     private static List<DiskReport> states(int ordinal) {
-        List<DiskReport> states = new ArrayList<>(List.of(AWAY, EMPTIED));
+        List<DiskReport> states = new ArrayList<>(List.of(DOWN, EMPTY));
         for (long epoch : List.of(1L, 2L)) {
             for (long zxid : List.of(E1 + 1, E1 + 2)) {
                 states.add(new Holds(disk(ordinal, 3, epoch, zxid, zxid, true), false));

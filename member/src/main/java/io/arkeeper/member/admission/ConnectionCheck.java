@@ -8,7 +8,7 @@ public interface ConnectionCheck {
     /**
      * Checks a connection whose first message was read.
      *
-     * @throws MalformedMessage where it must be closed
+     * @throws MalformedMessage if it must be closed
      */
     void pass(Socket socket) throws MalformedMessage;
 }

@@ -10,7 +10,7 @@ public interface FirstMessageParser {
      * Reads the message, and no byte behind it.
      *
      * @return the bytes that were read, so that they can be read again
-     * @throws MalformedMessage where it is something else
+     * @throws MalformedMessage if it is something else
      */
     byte[] read(DataInputStream in) throws IOException, MalformedMessage;
 }

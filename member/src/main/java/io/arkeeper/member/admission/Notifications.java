@@ -55,7 +55,7 @@ public final class Notifications {
                 && isConfiguration(configText(message, length));
     }
 
-    /** The configuration of the sender of a readable message; empty where the message is of a version without it. */
+    /** The configuration of the sender of a readable message; empty if the message is of a version without it. */
     public static Optional<EnsembleConfig> config(ByteBuffer message) {
         int size = message.capacity();
         return size < CONFIG_LENGTH_AT + Integer.BYTES || message.getInt(VERSION_AT) < FIRST_WITH_CONFIG

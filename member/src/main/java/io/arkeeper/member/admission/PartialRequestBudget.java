@@ -148,7 +148,7 @@ public final class PartialRequestBudget {
         /**
          * Closes this connection or another one if that is too much.
          *
-         * @param now bytes for the request that is arriving; 0 where there is none
+         * @param now bytes for the request that is arriving; 0 if there is none
          */
         public void holds(int now) {
             if (now != told) {

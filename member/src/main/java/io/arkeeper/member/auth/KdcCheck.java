@@ -26,7 +26,7 @@ public final class KdcCheck {
         this.kerberos = kerberos;
     }
 
-    /** A problem that keeps clients out; empty where there is none. */
+    /** A problem that keeps clients out; empty if there is none. */
     public Optional<String> problem() {
         try {
             LoginContext login = new LoginContext(NAME, new Subject(), null, new ByKeytab());

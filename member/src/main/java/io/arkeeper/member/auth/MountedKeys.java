@@ -23,7 +23,7 @@ final class MountedKeys {
         this.directory = directory;
     }
 
-    /** @throws InvalidSetting where they cannot be read */
+    /** @throws InvalidSetting if they cannot be read */
     SortedMap<String, String> read() {
         try {
             return new MountedVolume(directory).read(MountedKeys::keys);

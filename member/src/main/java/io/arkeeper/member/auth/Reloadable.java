@@ -76,7 +76,7 @@ public final class Reloadable<T> {
         return what;
     }
 
-    /** Why the newest is not in use; empty where it is. */
+    /** Why the newest is not in use; empty if it is. */
     public Optional<String> problem() {
         return problem;
     }

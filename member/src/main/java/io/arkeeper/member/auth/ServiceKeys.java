@@ -27,7 +27,7 @@ public record ServiceKeys(KerberosPrincipal principal, List<KerberosKey> keys) {
     /**
      * Of a keytab that may be replaced while the member runs.
      *
-     * @throws InvalidSetting where it cannot be used
+     * @throws InvalidSetting if it cannot be used
      */
     public static Reloadable<ServiceKeys> of(Path keytab, String principal) {
         return Reloadable.open("keys of Kerberos", () -> read(keytab, new KerberosPrincipal(principal)));

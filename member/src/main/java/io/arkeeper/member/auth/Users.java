@@ -13,7 +13,7 @@ public final class Users {
     /**
      * Clients.
      *
-     * @throws InvalidSetting where they cannot be used
+     * @throws InvalidSetting if they cannot be used
      */
     public static Reloadable<Passwords> ofClients(Path directory) {
         MountedKeys keys = new MountedKeys(directory);
@@ -24,7 +24,7 @@ public final class Users {
      * Members. The password of the user as which this member logs in must stay the same, because ZooKeeper logs in only
      * once.
      *
-     * @throws InvalidSetting where they cannot be used
+     * @throws InvalidSetting if they cannot be used
      */
     public static Reloadable<Passwords> ofMembers(Path directory, String self) {
         MountedKeys keys = new MountedKeys(directory);

@@ -43,7 +43,7 @@ final class StockClient {
     /**
      * Repeats a request while the connection or the session is lost; for requests that may be carried out twice.
      *
-     * @throws KeeperException where that lasts longer than {@code timeout}, or anything else goes wrong
+     * @throws KeeperException if that lasts longer than {@code timeout}, or anything else goes wrong
      */
     <T> T callPersistently(Request<T> request, Duration timeout)
             throws KeeperException, InterruptedException, IOException {

@@ -25,7 +25,7 @@ final class AuthReader {
     /**
      * @param config where the ConfigMap is mounted
      * @param host the member's own name
-     * @throws InvalidSetting where they contradict each other
+     * @throws InvalidSetting if they contradict each other
      */
     AuthSettings read(Path config, String host, Optional<TlsSettings> tls) {
         AuthSettings auth = new AuthSettings(

@@ -22,7 +22,7 @@ public final class ChrootsFile {
     /**
      * In the order of the paths, so that one comes before those below it.
      *
-     * @throws InvalidSetting where an entry cannot be used
+     * @throws InvalidSetting if an entry cannot be used
      */
     public List<Chroot> read() {
         if (!Files.exists(file)) {

@@ -28,7 +28,7 @@ public final class ServersFile {
     /**
      * The ensemble with the sizes in the file.
      *
-     * @throws InvalidSetting where the file is missing or does not hold numbers an ensemble can have
+     * @throws InvalidSetting if the file is missing or does not hold numbers an ensemble can have
      */
     public Topology applyTo(Topology topology) {
         Properties properties = SettingsReader.properties(file);

@@ -28,9 +28,9 @@ public final class ClientLogin {
     private ClientLogin() {}
 
     /**
-     * Empty where the member has neither users nor Kerberos; ZooKeeper's own login applies then.
+     * Empty if the member has neither users nor Kerberos; ZooKeeper's own login applies then.
      *
-     * @throws IOException where the login fails
+     * @throws IOException if the login fails
      */
     public static Optional<Login> open() throws IOException {
         Logins logins = ProcessContext.current().logins();

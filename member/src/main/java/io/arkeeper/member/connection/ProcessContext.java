@@ -11,7 +11,7 @@ import java.util.Optional;
  * What our classes need that ZooKeeper and Java create by name, and so without arguments. A process runs one member, so
  * it has one context. The embedded server installs it before ZooKeeper creates anything.
  *
- * @param tls empty where the member has no certificates
+ * @param tls empty if the member has no certificates
  * @param logins how clients and members log in
  * @param superusers the sessions of administrators
  * @param blockedClients which addresses are blocked from the client ports

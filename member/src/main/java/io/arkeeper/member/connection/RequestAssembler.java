@@ -97,7 +97,7 @@ public final class RequestAssembler {
         return !unbounded && (left > 0 || lengthBytes > 0);
     }
 
-    /** A length that no request has, after which no request can be recognised; 0 where none has arrived. */
+    /** A length that no request has, after which no request can be recognised; 0 if none has arrived. */
     public int impossibleLength() {
         return unbounded ? length : 0;
     }

@@ -34,7 +34,7 @@ public record DatabaseFiles(Path snapshots, Path logs) {
 
     private record Named(Path file, long zxid) {}
 
-    /** @throws IOException where the disk cannot be read */
+    /** @throws IOException if the disk cannot be read */
     public DatabaseState read() throws IOException {
         List<SnapshotContent> readSnapshots = new ArrayList<>();
         for (Named snapshot : list(snapshots, SNAPSHOT)) {

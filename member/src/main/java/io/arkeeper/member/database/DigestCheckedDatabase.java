@@ -26,7 +26,7 @@ class DigestCheckedDatabase extends ZKDatabase {
         super(files);
     }
 
-    /** The transaction after which the data first differed, empty where they agree. */
+    /** The transaction after which the data first differed, empty if they agree. */
     public OptionalLong differsSince() {
         return differsSince;
     }

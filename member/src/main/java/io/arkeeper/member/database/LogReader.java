@@ -50,7 +50,7 @@ final class LogReader {
      * Reads a log.
      *
      * @param isLast whether no later one exists; only the last may be without a header
-     * @throws IOException where the disk cannot be read
+     * @throws IOException if the disk cannot be read
      */
     static LogContent read(Path log, long start, boolean isLast) throws IOException {
         String name = log.getFileName().toString();

@@ -20,7 +20,7 @@ final class PackedFile extends FilterInputStream {
     private Optional<IOException> failure = Optional.empty();
     private boolean hasEnded;
 
-    /** @throws IOException where the disk cannot be read */
+    /** @throws IOException if the disk cannot be read */
     PackedFile(Path file) throws IOException {
         super(new BufferedInputStream(Files.newInputStream(file)));
     }

@@ -47,7 +47,7 @@ final class SnapshotReader {
         this.zxid = zxid;
     }
 
-    /** @throws IOException where the disk cannot be read */
+    /** @throws IOException if the disk cannot be read */
     static SnapshotContent read(Path snapshot, long zxid) throws IOException {
         return new SnapshotReader(snapshot, zxid).content();
     }

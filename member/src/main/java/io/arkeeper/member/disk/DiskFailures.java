@@ -17,7 +17,7 @@ public final class DiskFailures {
         void run() throws IOException;
     }
 
-    /** @throws MemberFailure where {@code volume} refuses it */
+    /** @throws MemberFailure if {@code volume} refuses it */
     static void writing(Path volume, Writing action) {
         try {
             action.run();

@@ -44,7 +44,7 @@ public sealed interface DiskOrder {
         return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(fields) + "\n";
     }
 
-    /** @throws IOException where the text is no order */
+    /** @throws IOException if the text is no order */
     static DiskOrder parse(String text) throws IOException {
         Map<String, Object> fields = JSON.std.mapFrom(text);
         if (!(fields.get("id") instanceof String id) || !(fields.get("at") instanceof String at)) {

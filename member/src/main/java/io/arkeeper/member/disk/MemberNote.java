@@ -37,7 +37,7 @@ record MemberNote(MemberIdentity owner, Phase phase, boolean separateLog, Option
         return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(fields) + "\n";
     }
 
-    /** @throws IOException where the text is no note this version can read */
+    /** @throws IOException if the text is no note this version can read */
     static MemberNote parse(String text) throws IOException {
         Map<String, Object> fields = JSON.std.mapFrom(text);
         if (!Integer.valueOf(FORMAT).equals(fields.get("format"))) {

@@ -66,7 +66,7 @@ public final class ApiServer {
         return new ApiServer(address, Path.of(environment.getOrDefault("KUBERNETES_SERVICE_ACCOUNT", MOUNTED)));
     }
 
-    /** @param body empty where the status is an error */
+    /** @param body empty if the status is an error */
     record Reply(int status, String body) {}
 
     /** Why there is no reply. */

@@ -50,7 +50,7 @@ public final class BindAddresses {
      * Checks the ports first, because ZooKeeper would retry for ever and log stack traces.
      *
      * @param seat with the ports to which the other members connect
-     * @throws MemberFailure where one is in use
+     * @throws MemberFailure if one is in use
      */
     void requireFree(Seat seat) {
         requireFree("clientPort", clients());

@@ -65,7 +65,7 @@ public final class Health {
                         now.alarm().map(alarm -> now.reason() + "; " + alarm).orElse(now.reason())));
     }
 
-    /** Why a member of this status does not serve clients now; empty where it does. */
+    /** Why a member of this status does not serve clients now; empty if it does. */
     public Optional<Obstacle> obstacle(MemberStatus now) {
         boolean isServing = now.state() == MemberState.RUNNING
                 && now.server().filter(ServerView::serving).isPresent();

@@ -69,7 +69,7 @@ final class InitialConfiguration {
         this.questions = questions;
     }
 
-    /** The configuration to start with, written to disk; empty where the member was stopped before there was one. */
+    /** The configuration to start with, written to disk; empty if the member was stopped before there was one. */
     Optional<EnsembleConfig> decide(DiskFinding found) {
         return mayRestart(found) && found.ensemble().isEmpty() ? Optional.of(restart(found)) : askUntilDecided(found);
     }

@@ -45,7 +45,7 @@ public final class MemberAuth implements AutoCloseable {
     /**
      * Reads what is mounted.
      *
-     * @throws MemberFailure where it cannot be used
+     * @throws MemberFailure if it cannot be used
      */
     static MemberAuth open(AuthSettings settings) {
         settings.kerberos()

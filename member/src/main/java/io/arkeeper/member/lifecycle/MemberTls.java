@@ -64,9 +64,9 @@ public final class MemberTls implements PeerTls, QuorumSecurity, AutoCloseable {
     }
 
     /**
-     * Of a member with these settings; empty where it has no certificates.
+     * Of a member with these settings; empty if it has no certificates.
      *
-     * @throws MemberFailure where the certificates cannot be used
+     * @throws MemberFailure if the certificates cannot be used
      */
     public static Optional<MemberTls> open(MemberSettings settings, InstantSource clock) {
         if (settings.tls().filter(TlsSettings::wanted).isPresent()) {

@@ -19,12 +19,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out at the start what {@link Repair} accepted before it, unless that may be outdated. */
+/** Carries out the resync or recovery that {@link Repair} accepted before the restart, unless it is outdated. */
 final class OrderExecution {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderExecution.class);
 
-    private static final Duration ORDER_HOLDS = Duration.ofHours(1); // a node may take that long to come back
+    private static final Duration ORDER_LIFETIME = Duration.ofHours(1); // a node may take that long to come back
 
     private final MemberIdentity self;
     private final MemberDisk disk;
@@ -46,7 +46,7 @@ final class OrderExecution {
     }
 
     void carryOut(DiskOrder order, DiskFinding found) {
-        if (order.at().plus(ORDER_HOLDS).isBefore(Instant.now())) {
+        if (order.at().plus(ORDER_LIFETIME).isBefore(Instant.now())) {
             LOG.warn("ignores the order given at {}, which may be outdated; run the command again", order.at());
             disk.orders().forget();
             return;

@@ -94,12 +94,12 @@ public final class LeaderLoop implements AutoCloseable {
         loop.start();
     }
 
-    /** What it last decided; empty where this member does not lead. */
+    /** What it last decided; empty if this member does not lead. */
     public Optional<MembershipReport> report() {
         return report;
     }
 
-    /** The last change it made since this member leads; empty where there was none, or where it does not lead. */
+    /** The last change it made since this member leads; empty if there was none, or where it does not lead. */
     public Optional<PerformedChange> lastChange() {
         return lastChange;
     }

@@ -9,6 +9,6 @@ import java.util.Optional;
  *
  * @param step what is done, or why nothing is
  * @param target what is wanted, and by which source
- * @param view what the step was planned from; empty where no member had to be asked
+ * @param view what the step was planned from; empty if no member had to be asked
  */
 public record MembershipReport(MembershipStep step, String target, Optional<EnsembleView> view) {}

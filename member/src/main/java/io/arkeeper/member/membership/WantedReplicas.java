@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 public final class WantedReplicas {
 
-    private static final Duration ASK = Duration.ofSeconds(2);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final Function<String, Scale> scales;
     private final MemberIdentity self;
@@ -26,10 +26,10 @@ public final class WantedReplicas {
         this.self = self;
     }
 
-    /** Asks again where the last answers are too old. */
+    /** Asks again if the last answers are too old. */
     void refresh() {
         long now = System.nanoTime();
-        if (voters.isEmpty() || now - askedNanos > ASK.toNanos()) {
+        if (voters.isEmpty() || now - askedNanos > INTERVAL.toNanos()) {
             voters = better(voters, scales.apply(self.ensemble()));
             observers = better(observers, scales.apply(self.observers()));
             askedNanos = now;
@@ -37,8 +37,8 @@ public final class WantedReplicas {
     }
 
     private static Optional<Scale> better(Optional<Scale> known, Scale answer) {
-        boolean isOne = !(answer instanceof Scale.Unknown || answer instanceof Scale.Unanswered);
-        return isOne || known.isEmpty() ? Optional.of(answer) : known;
+        boolean isKnown = !(answer instanceof Scale.Unknown || answer instanceof Scale.Unanswered);
+        return isKnown || known.isEmpty() ? Optional.of(answer) : known;
     }
 
     Scale voters() {

@@ -67,7 +67,7 @@ final class RememberedNames {
     /**
      * The addresses of a name.
      *
-     * @throws UnknownHostException where the answer is that there are none; without an answer in time, where the last
+     * @throws UnknownHostException if the answer is that there are none; without an answer in time, where the last
      *     one was that
      */
     List<InetAddress> find(String host, int characteristics, Lookup lookup) throws UnknownHostException {

@@ -51,7 +51,7 @@ public final class PeerQuestions implements AutoCloseable {
             Thread.ofPlatform().daemon().name("peer-question-", 1).factory());
     private final OpenQuestions<PeerReport> questions = new OpenQuestions<>(executor);
 
-    /** @param tls empty where this member has no certificates */
+    /** @param tls empty if this member has no certificates */
     public PeerQuestions(MemberIdentity self, Topology topology, Optional<PeerTls> tls) {
         this.self = self;
         this.topology = topology;

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * @param leader the leader it follows
  * @param epoch the epoch it is in
  * @param leaving whether it asks to be removed before it stops
- * @param tls its state of TLS between members; empty where it did not answer
+ * @param tls its state of TLS between members; empty if it did not answer
  * @param objection why it must not join: it is another member, or runs another version
  */
 public record PeerReport(

@@ -24,7 +24,7 @@ final class LocalAdminSession {
         this.address = reached.getHostAddress() + ":" + clients.getPort();
     }
 
-    /** @throws IOException where there is no session in time */
+    /** @throws IOException if there is no session in time */
     ZooKeeperAdmin open() throws IOException, InterruptedException {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(

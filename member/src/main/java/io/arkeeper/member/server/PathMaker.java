@@ -31,7 +31,7 @@ public final class PathMaker {
 
     /**
      * @return what was done, as text
-     * @throws RefusedRequest where ZooKeeper refuses one; those before it have been created
+     * @throws RefusedRequest if ZooKeeper refuses one; those before it have been created
      */
     public List<String> create(List<Chroot> chroots) throws RefusedRequest, InterruptedException {
         if (chroots.isEmpty()) {

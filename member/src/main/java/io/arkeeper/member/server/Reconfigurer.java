@@ -28,7 +28,7 @@ public final class Reconfigurer {
 
     /**
      * @return the configuration in force afterwards
-     * @throws RefusedRequest where ZooKeeper refuses: another version is in force, another change is under way, no
+     * @throws RefusedRequest if ZooKeeper refuses: another version is in force, another change is under way, no
      *     quorum
      */
     public EnsembleConfig perform(Change change) throws RefusedRequest, InterruptedException {

@@ -22,14 +22,14 @@ import org.apache.zookeeper.server.ByteBufferInputStream;
  * What a request changes, as text. ZooKeeper's own audit log has that only where it is enabled for all clients.
  *
  * @param id the client's number of the request
- * @param change as in {@code create /foo}; empty where the request changes nothing
+ * @param change as in {@code create /foo}; empty if the request changes nothing
  */
 record RequestedChange(int id, Optional<String> change) {
 
     /**
      * Reads a request as it arrived; the buffer stays as it is.
      *
-     * @throws IOException where it is not a request
+     * @throws IOException if it is not a request
      */
     static RequestedChange of(ByteBuffer request) throws IOException {
         ByteBuffer rest = request.duplicate();

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * @param config the configuration it works with
  * @param connections clients connected now
  * @param znodes nodes in its database
- * @param differsSince the transaction after which its data first differed from the leader's; empty where they agree
+ * @param differsSince the transaction after which its data first differed from the leader's; empty if they agree
  */
 public record ServerView(
         String role,

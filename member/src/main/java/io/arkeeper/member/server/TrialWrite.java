@@ -31,7 +31,7 @@ public final class TrialWrite {
 
     /**
      * @return the path that was written and deleted
-     * @throws RefusedRequest where no write was acknowledged
+     * @throws RefusedRequest if no write was acknowledged
      */
     public String perform() throws RefusedRequest, InterruptedException {
         String path = PREFIX + HexFormat.of().toHexDigits(random.nextLong());

@@ -82,7 +82,7 @@ final class Tickets {
         this.random = random;
     }
 
-    /** A new one; empty where too many wait to be used. */
+    /** A new one; empty if too many wait to be used. */
     synchronized Optional<String> give(String caller, long session) {
         lapse();
         long waiting = byDigest.values().stream()

@@ -41,7 +41,7 @@ public final class SecretFiles {
         return Files.exists(directory.resolve(TlsMaterial.CERTIFICATE_FILE));
     }
 
-    /** @throws InvalidSetting where one of them is missing */
+    /** @throws InvalidSetting if one of them is missing */
     Contents read() {
         try {
             return mounted.read(SecretFiles::contents);

@@ -54,7 +54,7 @@ public final class TlsStore {
      * Reads what is mounted.
      *
      * @param host the member's own DNS name, which the certificate must be for
-     * @throws InvalidSetting where it cannot be used
+     * @throws InvalidSetting if it cannot be used
      */
     public static TlsStore open(SecretFiles files, String host, InstantSource clock) {
         SecretFiles.Contents contents = files.read();
@@ -132,7 +132,7 @@ public final class TlsStore {
         return current.material();
     }
 
-    /** Why the newest certificate is not in use; empty where it is. */
+    /** Why the newest certificate is not in use; empty if it is. */
     public Optional<String> problem() {
         return problem;
     }

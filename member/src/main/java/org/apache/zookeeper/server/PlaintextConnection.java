@@ -104,7 +104,7 @@ public abstract class PlaintextConnection extends NIOServerCnxn implements Addre
     }
 
     /**
-     * @param announced length of the request that is arriving, for which memory is taken already; 0 where there is none
+     * @param announced length of the request that is arriving, for which memory is taken already; 0 if there is none
      */
     protected abstract void waitsFor(int announced);
 }

@@ -60,7 +60,7 @@ final class RequestedChangeTest {
     }
 
     @Test
-    void changesThatGoTogether() throws IOException {
+    void aMultiListsItsOperations() throws IOException {
         MultiOperationRecord multi = new MultiOperationRecord(List.of(
                 Op.check("/a", 1),
                 Op.create("/b", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
@@ -79,7 +79,7 @@ final class RequestedChangeTest {
     }
 
     @Test
-    void whatIsNoRequest() {
+    void aTruncatedRequestIsRefused() {
         assertThatThrownBy(() -> RequestedChange.of(ByteBuffer.wrap(new byte[3])))
                 .isInstanceOf(IOException.class);
     }

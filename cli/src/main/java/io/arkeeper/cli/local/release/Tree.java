@@ -82,7 +82,7 @@ public final class Tree {
         return Optional.ofNullable(value).map(String::valueOf);
     }
 
-    /** Like {@link #text}, but empty where the value is a mapping or a list. */
+    /** Like {@link #text}, but empty if the value is a mapping or a list. */
     public Optional<String> scalar(String key) {
         Object value = values.get(key);
         return value instanceof Map || value instanceof List

@@ -81,7 +81,7 @@ public class GuardedPeer extends QuorumPeer {
     /**
      * A peer that is not started yet.
      *
-     * @param bindAddress the one address to listen on; empty where the configuration says: on all
+     * @param bindAddress the one address to listen on; empty if the configuration says: on all
      * @param stopped whether it was asked to stop while it started
      * @param foreign recognises members of other ensembles
      * @param security how it talks to the other members
@@ -132,7 +132,7 @@ public class GuardedPeer extends QuorumPeer {
         super.setZKDatabase(compared.get());
     }
 
-    /** The transaction after which the data first differed from the leader's, empty where they agree. */
+    /** The transaction after which the data first differed from the leader's, empty if they agree. */
     public OptionalLong differsSince() {
         return compared.map(DatabaseForClients::differsSince).orElse(OptionalLong.empty());
     }

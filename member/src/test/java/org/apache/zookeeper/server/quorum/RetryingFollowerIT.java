@@ -117,7 +117,7 @@ final class RetryingFollowerIT {
      * The queue of a socket that accepts no connection is full, and packets to it are dropped, as to an unused address.
      */
     @Test
-    void packetsThatVanishHoldItForAMoment() throws Exception {
+    void droppedPacketsDelayItOnlyBriefly() throws Exception {
         try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket first = new Socket(deaf.getInetAddress(), deaf.getLocalPort());
                 Socket second = new Socket(deaf.getInetAddress(), deaf.getLocalPort())) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A registry with one image, which requires a login. */
-final class ImageLookIT {
+final class ImageLookupIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60); // the timeout is not tested here
 
@@ -31,7 +31,7 @@ final class ImageLookIT {
     @BeforeEach
     void start() throws IOException {
         registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        registry.createContext("/v2/", ImageLookIT::answer);
+        registry.createContext("/v2/", ImageLookupIT::answer);
         registry.start();
         host = "127.0.0.1:" + registry.getAddress().getPort();
     }
@@ -69,7 +69,7 @@ final class ImageLookIT {
     }
 
     private ImageAnswer at(String image, Map<String, byte[]> secrets) {
-        return new ImageLook(TIMEOUT).at(host + "/arkeeper/" + image, secrets);
+        return new ImageLookup(TIMEOUT).at(host + "/arkeeper/" + image, secrets);
     }
 
     @Test

@@ -25,12 +25,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 
 /** Asks a registry whether an image can be pulled, as a node would. */
-public final class ImageLook {
+public final class ImageLookup {
 
     private final Duration timeout;
 
     /** @param timeout for the registry, in total */
-    public ImageLook(Duration timeout) {
+    public ImageLookup(Duration timeout) {
         this.timeout = timeout;
     }
 

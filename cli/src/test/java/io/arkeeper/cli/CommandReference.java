@@ -161,7 +161,8 @@ final class CommandReference {
     }
 
     private static String row(OptionSpec option) {
-        String label = option.arity().max() == 0 ? "" : " " + option.paramLabel();
+        String label =
+                option.arity().max() == 0 ? "" : " " + option.paramLabel().replace("|", "\\|");
         String names = Arrays.stream(option.names())
                 .map(name -> "`" + name + label + "`")
                 .collect(Collectors.joining(", "));

@@ -1,20 +1,24 @@
 package io.arkeeper.systemtest.kube;
 
+import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The steps of docs/install.md from the check of the cluster to the first client, line by line as they are written there. */
+/** The steps of docs/install.md that need a cluster, line by line as they are written there. */
 final class InstallPageIT {
 
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
-    private static final Pattern BLOCK = Pattern.compile("<!-- runs: cluster -->\n```sh\n(.*?)```", Pattern.DOTALL);
 
     private static Cluster cluster;
 
@@ -26,32 +30,50 @@ final class InstallPageIT {
         cluster = Cluster.require();
     }
 
+    @BeforeEach
+    void prepareWhatTheEarlierStepsLeave() throws IOException {
+        String image = Cluster.variable("ARKEEPER_TEST_IMAGE")
+                .map(name -> name.replaceFirst("(.*):(.*)", "image: {repository: '$1', tag: '$2'}"))
+                .orElse("");
+        Files.writeString(directory.resolve("arkeeper-values.yaml"), SMALL + image);
+        Files.createSymbolicLink(directory.resolve("arkeeper-0.1.0"), CHECKOUT);
+    }
+
     @Test
     void theStepsEndWithWhatAFirstClientHasWritten() throws Exception {
-        List<String> commands = BLOCK.matcher(Files.readString(CHECKOUT.resolve("docs/install.md")))
+        try (Namespace namespace = cluster.namespace("install")) {
+            assertThat(runBlocks("cluster", namespace)).contains("hello");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"helm", "gitops"})
+    void theOtherWaysEndWithAnEnsembleThatServes(String way) throws Exception {
+        try (Namespace namespace = cluster.namespace(way)) {
+            runBlocks(way, namespace);
+            namespace.kubectl("rollout", "status", "statefulset/myzk-zookeeper", "--timeout=8m");
+
+            assertThat(run("arkeeper zk -n zk -- create /first", namespace)).contains("Created /first");
+        }
+    }
+
+    /** Returns the output of the last command. */
+    private String runBlocks(String mark, Namespace namespace) throws IOException {
+        return Pattern.compile("<!-- runs: " + mark + " -->\n```sh\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(CHECKOUT.resolve("docs/install.md")))
                 .results()
                 .flatMap(block -> block.group(1).lines())
-                .toList();
-        assertThat(commands).hasSizeGreaterThan(4);
-        Files.writeString(directory.resolve("arkeeper-values.yaml"), "{}\n"); // the nodes have the image already
-        try (Namespace namespace = cluster.namespace("install")) {
-            String last = "";
-            for (String command : commands) {
-                Program.Ended ended = Program.run(
-                        List.of(
-                                "env",
-                                "-C",
-                                directory.toString(),
-                                "PATH=%s:%s".formatted(CHECKOUT, System.getenv("PATH")),
-                                "bash",
-                                "-c",
-                                command.replace("-n zk", "-n " + namespace.name())),
-                        "");
-                System.out.printf("$ %s%n%s(exit code %d)%n", command, ended.output(), ended.exitCode());
-                assertThat(ended.exitCode()).as(command + "\n" + ended.output()).isZero();
-                last = ended.output();
-            }
-            assertThat(last).contains("hello");
-        }
+                .map(command -> run(command, namespace))
+                .toList()
+                .getLast();
+    }
+
+    private String run(String command, Namespace namespace) {
+        String line = command.replace("-n zk", "-n " + namespace.name()).replace("helm ", cluster.helm() + " ");
+        String path = "PATH=%s:%s".formatted(CHECKOUT, System.getenv("PATH"));
+        Program.Ended ended = Program.run(List.of("env", "-C", directory.toString(), path, "bash", "-c", line), "");
+        System.out.printf("$ %s%n%s(exit code %d)%n", command, ended.output(), ended.exitCode());
+        assertThat(ended.exitCode()).as(command + "\n" + ended.output()).isZero();
+        return ended.output();
     }
 }

@@ -120,10 +120,13 @@ final class MeasurementsTest {
                 .contains("; TLS; ")
                 .contains("Longest time between two acknowledged writes of one client: a change 1373 ms.");
 
-        report("AuthIT", "<testcase name=\"whoMayCome\" time=\"0\">\n<failure/>\n</testcase>\n");
+        report(
+                "AuthIT",
+                "<testcase name=\"usersLogIn\" time=\"0\">\n<failure/>\n</testcase>\n"
+                        + "more than a pipe holds\n".repeat(50_000));
         String before = Files.readString(page());
         assertThat(bash("scripts/test-cluster --report " + directory))
-                .isEqualTo(new Run(1, "error: tests failed, so docs/measurements.md stays as it is:\n  whoMayCome\n"));
+                .isEqualTo(new Run(1, "error: tests failed, so docs/measurements.md stays as it is:\n  usersLogIn\n"));
         assertThat(page()).hasContent(before);
     }
 

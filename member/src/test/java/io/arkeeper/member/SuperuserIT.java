@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.arkeeper.member.client.SuperuserShell;
 import io.arkeeper.member.client.UserClients;
 import io.arkeeper.member.testing.MemberProcess;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,6 +47,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -207,6 +210,7 @@ final class SuperuserIT {
     }
 
     @Test
+    @Tag("long")
     void aTicketIsNotGoodAfterItsTime() throws Exception {
         try (MemberProcess member = member("logLevel=ERROR\n");
                 ZooKeeper session = session(CLIENTS)) {
@@ -308,9 +312,39 @@ final class SuperuserIT {
         }
     }
 
+    @Test
+    void aSessionThatEndsBeforeItsTicketArrivesIsOpenedAgain() throws Exception {
+        HttpServer slow = HttpServer.create(new InetSocketAddress(ADDRESS, 0), 0);
+        try (MemberProcess member = member("")) {
+            slow.createContext("/superuser", exchange -> {
+                try (exchange) {
+                    byte[] body = exchange.getRequestBody().readAllBytes();
+                    HttpResponse<String> ticket = send(
+                            HttpRequest.newBuilder().POST(BodyPublishers.ofByteArray(body)),
+                            "http://%s/superuser".formatted(CONTROL));
+                    await().atMost(DEADLINE).until(() -> member.log().contains("closing session"));
+                    exchange.sendResponseHeaders(ticket.statusCode(), 0);
+                    exchange.getResponseBody().write(ticket.body().getBytes(UTF_8));
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+            slow.start();
+
+            assertThat(shellAt(ADDRESS + ":" + slow.getAddress().getPort(), "", "ls", "/"))
+                    .isEqualTo(new Ended(0, "[zookeeper]\n", ""));
+        } finally {
+            slow.stop(0);
+        }
+    }
+
     private record Ended(int exitCode, String out, String err) {}
 
     private Ended shell(String typed, String... command) throws IOException, InterruptedException {
+        return shellAt(CONTROL, typed, command);
+    }
+
+    private Ended shellAt(String control, String typed, String... command) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -320,7 +354,7 @@ final class SuperuserIT {
                 "jane doe",
                 "zk-0",
                 CLIENTS,
-                CONTROL));
+                control));
         arguments.addAll(List.of(command));
         Path out = Files.createTempFile(root, "shell", ".out");
         Path err = Files.createTempFile(root, "shell", ".err");

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.SessionCommandLine;
@@ -36,6 +37,7 @@ public final class SuperuserShell {
     private static final int REFUSED = 2;
     private static final int NO_SESSION = 4;
 
+    private static final int ATTEMPTS = 3;
     private static final String SCHEME = "super";
     private static final Duration SESSION = Duration.ofSeconds(30);
     private static final Duration TO_CONNECT = Duration.ofSeconds(15);
@@ -107,7 +109,21 @@ public final class SuperuserShell {
         });
     }
 
+    /**
+     * If authentication is required, ZooKeeper ends a session whose first ping comes before its ticket. That happens in
+     * a busy pod.
+     */
     private ZooKeeper open() throws IOException, InterruptedException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Optional<ZooKeeper> session = tryToOpen();
+            if (session.isPresent()) {
+                return session.get();
+            }
+        }
+        throw new IOException("%s refused the ticket; its log says why".formatted(member));
+    }
+
+    private Optional<ZooKeeper> tryToOpen() throws IOException, InterruptedException {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false"); // the ticket authenticates the session
         CountDownLatch connected = new CountDownLatch(1);
@@ -120,9 +136,8 @@ public final class SuperuserShell {
                         .formatted(member, TO_CONNECT.toSeconds()));
             }
             session.addAuthInfo(SCHEME, ticket.ask(session.getSessionId()));
-            requireSuperuser(session);
-            open = true;
-            return session;
+            open = isSuperuser(session);
+            return open ? Optional.of(session) : Optional.empty();
         } finally {
             if (!open) {
                 session.close();
@@ -136,12 +151,10 @@ public final class SuperuserShell {
         }
     }
 
-    private void requireSuperuser(ZooKeeper session) throws IOException, InterruptedException {
-        List<ClientInfo> names = session.whoAmI(); // null where the session was ended instead of an answer
-        if (names == null
-                || names.stream().noneMatch(name -> name.getAuthScheme().equals(SCHEME))) {
-            throw new IOException("%s refused the ticket; its log says why".formatted(member));
-        }
+    private static boolean isSuperuser(ZooKeeper session) throws InterruptedException {
+        List<ClientInfo> names = session.whoAmI(); // null if the session was ended instead of an answer
+        return names != null
+                && names.stream().anyMatch(name -> name.getAuthScheme().equals(SCHEME));
     }
 
     private String sessionLost() {

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member's ports, asked for every cipher and every version that openssl knows, with certificates of each kind. */
+@Tag("long")
 final class CipherScanIT {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);

@@ -33,6 +33,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -157,6 +158,7 @@ final class KerberosIT {
     }
 
     @Test
+    @Tag("long")
     void theKeysAreNowhereButWhereTheyAreMounted() throws Exception {
         properties = "logLevel=DEBUG\nauditLog=true\n";
         Path app = kdc.keytab("app");

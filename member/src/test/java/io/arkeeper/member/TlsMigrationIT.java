@@ -28,6 +28,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ final class TlsMigrationIT {
     }
 
     @Test
+    @Tag("long")
     void onAndOffAndOnAgain_keepsEveryWriteAndTheSession() throws Exception {
         for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
             members.add(start(ordinal, false)); // nothing is mounted yet

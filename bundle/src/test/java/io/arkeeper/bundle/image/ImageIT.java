@@ -86,6 +86,7 @@ class ImageIT {
     }
 
     @Test
+    @Tag("long")
     void builtTwiceFromTheSamePackagesItIsTheSameByteForByte() throws IOException {
         Path debs = CACHE.resolve("debian/amd64");
         Path one = directory.resolve("one.tar");

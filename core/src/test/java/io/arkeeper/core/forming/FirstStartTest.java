@@ -9,6 +9,7 @@ import io.arkeeper.core.forming.FirstStart.Pod;
 import io.arkeeper.core.forming.FormingDecision.Form;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class FirstStartTest {
 
     @ParameterizedTest(name = "1 server growing to 3, {0} disks lost: {1} states")
     @CsvSource({"0, 558", "1, 3622", "2, 13625", "3, 36881"})
+    @Tag("long")
     void oneServerThatGrowsToThreeFormsOnce(int disksToLose, int expectedStates) {
         FirstStartSearch search = new FirstStartSearch(Forming::decide, 3);
 
@@ -79,6 +81,7 @@ class FirstStartTest {
 
     @ParameterizedTest(name = "from {0} servers")
     @ValueSource(ints = {1, 3})
+    @Tag("long")
     void allDataAreOfOneEnsembleInEveryFirstStart(int servers) {
         for (int disksToLose = 0; disksToLose <= 3; disksToLose++) {
             FirstStartSearch search = new FirstStartSearch(Forming::decide, 3);
@@ -194,6 +197,7 @@ class FirstStartTest {
 
     /** Two precautions, either of which is enough here. */
     @Test
+    @Tag("long")
     void electingInTwoStepsMakesUpForTheMajorityRule() {
         assertThat(new FirstStartSearch(FlawedForming.A_MAJORITY_IS_ENOUGH, 3)
                         .secondEnsembleFrom(FirstStart.of(1, 0, true)))

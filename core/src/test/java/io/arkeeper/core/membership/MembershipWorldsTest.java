@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class MembershipWorldsTest {
 
     @ParameterizedTest(name = "7 members, {0} wanted: {1} worlds with a majority")
     @CsvSource({"1, 18104", "3, 62460", "5, 42492", "7, 3672"})
+    @Tag("long")
     void obeysItsRulesInEveryWorldOfSevenWithAMajority(int wanted, int expectedWorlds) {
         Checker checker = new Checker(Planner.REAL);
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ final class DatabaseFilesTest {
     }
 
     @Test
+    @Tag("long")
     void everyFlippedByteOfTheNewestSnapshotIsNoticed() throws IOException {
         byte[] whole = Files.readAllBytes(snapshot(MIDDLE));
         for (int at = 0; at < whole.length; at++) {
@@ -102,6 +104,7 @@ final class DatabaseFilesTest {
     }
 
     @Test
+    @Tag("long")
     void aSnapshotCutOffAnywhereIsLeftOut() throws IOException {
         byte[] whole = Files.readAllBytes(snapshot(MIDDLE));
         for (int length = 0; length < whole.length; length++) {
@@ -146,6 +149,7 @@ final class DatabaseFilesTest {
     }
 
     @Test
+    @Tag("long")
     void aLogCutOffAnywhereIsJudgedAsZooKeeperActs() throws IOException {
         for (long start : List.of(FIRST, MIDDLE + 1)) {
             byte[] whole = Files.readAllBytes(log(start));

@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.report.MemberReport;
@@ -42,6 +43,7 @@ final class DiskFaultsST {
     }
 
     @Test
+    @Tag("long")
     void oneWipedMemberIsSyncedAndServesAgain() throws Exception {
         String wiped = ensemble.anyFollower();
         ensemble.stop(wiped);

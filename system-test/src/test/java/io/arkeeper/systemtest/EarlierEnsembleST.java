@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,6 +89,7 @@ final class EarlierEnsembleST {
 
     @ParameterizedTest(name = "after {0} epochs")
     @ValueSource(ints = {1, 4})
+    @Tag("long")
     void claimsKeptFromAnEarlierEnsembleAreSafeToScaleUpWith(int epochs) throws Exception {
         earlierEnsemble(5, epochs);
         ensemble.scale(3);

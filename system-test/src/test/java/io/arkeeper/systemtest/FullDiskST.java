@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -122,6 +123,7 @@ final class FullDiskST {
     }
 
     @Test
+    @Tag("long")
     void aFollowersDiskIsFull() throws Exception {
         theDiskFillsAndIsFreedAgain(ensemble.anyFollower());
     }

@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -106,6 +107,7 @@ final class HostileTlsST {
      * records.
      */
     @Test
+    @Tag("long")
     void malformedMessagesWithinTlsDoNothing() throws Exception {
         TestAuthority house = new TestAuthority("House");
         ClientFiles files = ClientFiles.write(root.resolve("client"), house.issue("app.example"), house);
@@ -215,6 +217,7 @@ final class HostileTlsST {
     }
 
     @Test
+    @Tag("long")
     void unfinishedHandshakesBlockNoClient() throws Exception {
         try (TestEnsemble ensemble =
                 TestEnsemble.started(root, 3, "{tls: {enabled: true, plaintextClients: true}, tickTimeMs: 2000}")) {

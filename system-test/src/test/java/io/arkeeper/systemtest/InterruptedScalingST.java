@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.local.release.Tree;
@@ -55,6 +56,7 @@ final class InterruptedScalingST {
     }
 
     @Test
+    @Tag("long")
     void aScaleUpIsReversedAsSoonAsTheFourthVotes() throws Exception {
         underWrites(3, 5);
 
@@ -95,6 +97,7 @@ final class InterruptedScalingST {
     }
 
     @Test
+    @Tag("long")
     void fiveBecomeOneInOneStep() throws Exception {
         underWrites(5, 5);
 
@@ -104,6 +107,7 @@ final class InterruptedScalingST {
     }
 
     @Test
+    @Tag("long")
     void oneBecomesSevenAndOneAgainInOneStepEachAndReportsEveryChange() throws Exception {
         underWrites(1, 7);
         String leader = ensemble.pod(0);
@@ -138,6 +142,7 @@ final class InterruptedScalingST {
      * members themselves can prevent the loss of the quorum.
      */
     @Test
+    @Tag("long")
     void leavingMembersWaitWhileRemainingOnesAreDown() throws Exception {
         underWrites(5, 5);
         ensemble.stop(ensemble.pod(1));

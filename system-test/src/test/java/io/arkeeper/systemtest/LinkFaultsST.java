@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -79,6 +80,7 @@ final class LinkFaultsST {
     }
 
     @Test
+    @Tag("long")
     void packetsFromTheLeaderAreDropped_anotherLeads() throws Exception {
         String leader = ensemble.leader();
 
@@ -90,6 +92,7 @@ final class LinkFaultsST {
     }
 
     @Test
+    @Tag("long")
     void packetsToTheLeaderAreDropped_itStepsDownAndRejoins() throws Exception {
         String leader = ensemble.leader();
 

@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.local.HttpGet;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code localSessionsEnabled}: a session belongs to one member, and cannot create ephemeral nodes. */
+@Tag("long")
 final class LocalSessionsST {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -60,6 +61,7 @@ final class NameFaultsST {
     }
 
     @Test
+    @Tag("long")
     void membersRestartWithNewAddressesAndTheEnsembleServesThroughout() throws Exception {
         ensemble.pods().start();
         ensemble.awaitReady();
@@ -117,6 +119,7 @@ final class NameFaultsST {
     }
 
     @Test
+    @Tag("long")
     void theLeaderDiesDuringTheOutageAndTheOthersGoOnWithTheAddressesTheyKnow() throws Exception {
         loseLeaderDuring(() -> {
             ensemble.pods().loseNames();

@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.EnsembleConfig;
@@ -54,6 +55,7 @@ final class ObserversST {
     }
 
     @Test
+    @Tag("long")
     void aKilledObserverCostsNothingAndComesBack() throws Exception {
         long version = config(ensemble.leader()).version();
         String leader = ensemble.leader();
@@ -92,6 +94,7 @@ final class ObserversST {
     }
 
     @Test
+    @Tag("long")
     void observersLeaveAndRejoinOnTheirOldDisks() throws Exception {
         try (CheckedWrites writes = CheckedWrites.to(ensemble)) {
             ensemble.scale(3, 0);
@@ -115,6 +118,7 @@ final class ObserversST {
     }
 
     @Test
+    @Tag("long")
     void votersScaleBesideObservers() throws Exception {
         try (CheckedWrites writes = CheckedWrites.to(ensemble)) {
             ensemble.scale(1, 2);

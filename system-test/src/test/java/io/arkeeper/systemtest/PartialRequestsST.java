@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -112,6 +113,7 @@ final class PartialRequestsST {
     }
 
     @Test
+    @Tag("long")
     void incompleteRequestsOverTlsTakeNoMemoryFromOtherClients() throws Exception {
         try (TestEnsemble ensemble =
                 TestEnsemble.started(root, 1, "{tls: {enabled: true, plaintextClients: true}, tickTimeMs: 2000}")) {

@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Members get known private keys and passwords. They use them, reject others, elect leaders, stop, and answer all kinds
  * of requests. Then everything that they wrote or returned is searched for these secrets, except the mounted Secrets.
  */
+@Tag("long")
 final class SecretsST {
 
     private static final String USER = "planted-user-password-4f1a";

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The real bundle, and the unpacked command on a system with nothing else. */
 @Tag("internet") // fetches the packages of the base image
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class RealBundleIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest.soak;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the checked workload with a real member: another client changes its znodes in ways that no server may, and each
  * violation is reported.
  */
+@Tag("long")
 final class FaultInjectionST {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);

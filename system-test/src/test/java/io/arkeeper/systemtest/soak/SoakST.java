@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest.soak;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.systemtest.TestEnsemble;
@@ -121,6 +122,7 @@ final class SoakST {
     }
 
     @Test
+    @Tag("long")
     void nothingAcknowledgedIsLostAndNothingIsReadStale() throws Exception {
         try (SoakEnvironment surroundings = SoakEnvironment.found();
                 TestEnsemble ensemble = surroundings.start(root, SERVERS)) {

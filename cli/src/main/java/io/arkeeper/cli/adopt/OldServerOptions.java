@@ -1,0 +1,89 @@
+package io.arkeeper.cli.adopt;
+
+import io.arkeeper.bundle.TextFile;
+import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
+import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldServer;
+import io.arkeeper.core.adopt.OldServers;
+import io.arkeeper.core.adopt.OldSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+/** The options that describe old servers outside of Kubernetes. */
+final class OldServerOptions {
+    private static final int CONNECT_MILLIS = 2000;
+
+    @Option(names = "--servers", paramLabel = "LIST", description = "With --local: all old servers as in their zoo.cfg, e.g. 1=zk1:2888:3888,2=zk2:2888:3888,…")
+    Optional<String> servers = Optional.empty();
+
+    @Option(names = "--old-config", paramLabel = "FILE", description = "With --local: an old server's zoo.cfg, for its tickTime, limits, and TLS and SASL between the"
+        + " servers. Add its -D options as lines, e.g. " + OldCredentialFiles.JAAS + "=FILE.")
+    Optional<Path> config = Optional.empty();
+
+    boolean areGiven() {
+        return servers.isPresent() || config.isPresent();
+    }
+
+    OldSettings settings() {
+        Properties keys = new Properties();
+        if (config.isPresent()) {
+            try {
+                keys.load(new StringReader(TextFile.read(config.get())));
+            } catch (IOException | IllegalArgumentException e) {
+                throw new InvalidSetting("%s cannot be read (%s); check the path given with --old-config".formatted(config.get(), e.getClass().getSimpleName()));
+            }
+        }
+        return new OldSettings(keys.stringPropertyNames().stream().collect(Collectors.toMap(key -> key.replaceFirst("^-D", ""), keys::getProperty, (first, _) -> first)));
+    }
+
+    FollowOrder order(OldSettings settings) {
+        OldServers old = OldServers.parse(servers.orElseThrow(() -> new InvalidSetting("--local needs the old servers; add --servers \"1=HOST:2888:3888,2=…,3=…\"")));
+        Map<String, String> addresses = new HashMap<>();
+        old.all().forEach(server -> address(server.host()).ifPresent(found -> addresses.put(server.host(), found)));
+        return new FollowOrder(old, OldCredentialFiles.read(settings, this::read), addresses);
+    }
+
+    private byte[] read(String path) throws IOException {
+        try (InputStream in = Files.newInputStream(config.orElseThrow().resolveSibling(path))) {
+            return in.readNBytes(FollowOrder.LONGEST);
+        }
+    }
+
+    /** The name of a lost server may not resolve any more. */
+    private static Optional<String> address(String host) {
+        return Optional.ofNullable(new InetSocketAddress(host, 0).getAddress()).map(InetAddress::getHostAddress);
+    }
+
+    /** @throws CommandFailure unless a majority of the old voters listens */
+    static void requireRunning(OldServers old) {
+        List<String> problems = new ArrayList<>();
+        for (OldServer server : old.voters()) {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(server.host(), server.electionPort()), CONNECT_MILLIS);
+            } catch (IOException e) {
+                problems.add("old server %s does not answer on its election port (%s)".formatted(server.line(), e instanceof UnknownHostException ? "its name does not resolve" : e.getMessage()));
+            }
+        }
+        if (old.voters().size() - problems.size() < old.majority()) {
+            problems.add("most old servers must run; start them, or correct --servers. A standalone server has no"
+                + " election port and cannot be followed: see docs/migrate.md. Nothing was changed");
+            throw new CommandFailure(ExitCode.NOT_RUNNING, problems);
+        }
+    }
+}

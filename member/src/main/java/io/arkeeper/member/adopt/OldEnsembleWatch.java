@@ -1,0 +1,120 @@
+package io.arkeeper.member.adopt;
+
+import io.arkeeper.core.adopt.CoverageClock;
+import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldServer;
+import io.arkeeper.core.adopt.OldServers;
+import io.arkeeper.core.report.OldEnsembleReport;
+import io.arkeeper.core.report.OldState;
+import io.arkeeper.member.Loop;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/** What a member knows of the old ensemble: the state of each server, its link to the leader, and its coverage. */
+final class OldEnsembleWatch implements AutoCloseable {
+    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration BETWEEN_MARKERS = Duration.ofMillis(250);
+
+    private final OldServers listed;
+    private final long ownId;
+    private final OldConnector connector;
+    private final List<OldServerWatch> servers;
+    private final Loop loop = new Loop("old-ensemble", LOOK, () -> dueMarker().ifPresent(Runnable::run));
+    private final CoverageClock clock = new CoverageClock(System.nanoTime());
+    private Set<Long> voters;
+    private Optional<LeaderLink> link = Optional.empty();
+    private CoverageClock.Marker marker = clock.marker();
+    private boolean markerIsOut;
+    private Optional<Long> lagMillis = Optional.empty();
+
+    /** @param sawEnd whether the member followed the old ensemble until its end before this process started */
+    OldEnsembleWatch(FollowOrder order, int ordinal, boolean sawEnd) {
+        listed = order.servers();
+        ownId = listed.followingId(ordinal);
+        connector = new OldConnector(order);
+        voters = listed.voters().stream().map(OldServer::id).collect(Collectors.toSet());
+        servers = listed.all().stream().map(server -> new OldServerWatch(server, connector, ownId, sawEnd ? OldState.CLOSED : OldState.UNREACHABLE)).toList();
+        if (sawEnd) {
+            clock.returned(marker);
+        }
+    }
+
+    void start() {
+        servers.forEach(OldServerWatch::start);
+        loop.start();
+    }
+
+    /** The caller sends it without the lock, because a write can block. */
+    private synchronized Optional<Runnable> dueMarker() {
+        boolean urgent = report().lacksMajority(); // the leader is about to step down
+        if (markerIsOut || !(urgent || lagMillis.isEmpty() || markerAge().compareTo(BETWEEN_MARKERS) > 0)) {
+            return Optional.empty();
+        }
+        Optional<Runnable> sender = link.flatMap(LeaderLink::markerSender);
+        marker = clock.marker();
+        markerIsOut = sender.isPresent();
+        return sender;
+    }
+
+    private Duration markerAge() {
+        return Duration.ofNanos(System.nanoTime() - marker.sentAt());
+    }
+
+    private synchronized void markerReturned() {
+        clock.returned(marker);
+        markerIsOut = false;
+        lagMillis = Optional.of(markerAge().toMillis());
+    }
+
+    /** A link that is not open yet; empty while there is no leader to follow. */
+    synchronized Optional<LeaderLink> newLink() {
+        link = leader().filter(_ -> report().problem().isEmpty()).map(leader -> new LeaderLink(leader.server(), ownId, leader.vote().flatMap(OldVote::voters).isPresent(), connector, this::markerReturned));
+        return link;
+    }
+
+    synchronized void linkEnded() {
+        link = Optional.empty();
+        markerIsOut = false;
+        lagMillis = Optional.empty();
+    }
+
+    private Optional<OldServerWatch> leader() {
+        return servers.stream().filter(server -> server.state() == OldState.LEADING).findFirst();
+    }
+
+    synchronized OldEnsembleReport report() {
+        voters = leader().flatMap(OldServerWatch::vote).flatMap(OldVote::voters).orElse(voters);
+        Map<Long, OldState> states = servers.stream().collect(Collectors.toMap(watch -> watch.server().id(), OldServerWatch::state));
+        clock.advance(System.nanoTime(), report(states));
+        return report(states);
+    }
+
+    private OldEnsembleReport report(Map<Long, OldState> states) {
+        return new OldEnsembleReport(states, voters, link.map(open -> open.leader().id()), lagMillis, clock.coverage(), unlisted().or(this::rejection));
+    }
+
+    /** A voter that is not watched could keep the old ensemble serving after the switch. */
+    private Optional<String> unlisted() {
+        Stream<Long> followed = servers.stream().flatMap(server -> server.vote().stream()).filter(vote -> vote.state() == OldState.FOLLOWING).map(OldVote::leader);
+        List<Long> missing = Stream.concat(voters.stream(), followed).filter(id -> !listed.has(id)).distinct().sorted().toList();
+        return missing.isEmpty() ? Optional.empty() : Optional.of("the old ensemble also has the voters %s; list all its servers, also those that are down".formatted(missing));
+    }
+
+    private Optional<String> rejection() {
+        if (servers.stream().anyMatch(server -> server.vote().isPresent() || (server.state().runs() && server.rejection().isEmpty()))) {
+            return Optional.empty();
+        }
+        return servers.stream().flatMap(watch -> watch.rejection().map(why -> ("old server %s rejects the member (%s); check that the last port is the"
+            + " election port, and the settings for TLS and SASL between the old servers").formatted(watch.server().line(), why)).stream()).findFirst();
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        servers.forEach(OldServerWatch::close);
+    }
+}

@@ -1,0 +1,169 @@
+package org.apache.zookeeper.server.quorum;
+
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.report.AdoptionPhase;
+import io.arkeeper.core.report.SwitchOrder;
+import io.arkeeper.member.admission.BlockedAddresses;
+import io.arkeeper.member.admission.ForeignEnsembles;
+import io.arkeeper.member.admission.QuorumSecurity;
+import io.arkeeper.member.adopt.FollowedDatabase;
+import io.arkeeper.member.adopt.LeaderLink;
+import io.arkeeper.member.adopt.MemberAdoption;
+import io.arkeeper.member.connection.DelayableConnections;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import javax.security.sasl.SaslException;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+/**
+ * A peer that follows an old ensemble before it takes part in its own first election. The database stays in memory and
+ * the client ports stay open, so the switch costs no more than an election.
+ *
+ * <p>It has its own configuration all the time. While it follows, it has another id and no election port, and ignores
+ * the old ensemble's configurations.
+ */
+public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase {
+    private static final Logger LOG = LoggerFactory.getLogger(AdoptingPeer.class);
+
+    /**
+     * A client whose connection is closed pauses for up to two seconds. One that waits for longer than this may give up
+     * and connect elsewhere, and its first request would then take the session away from there.
+     */
+    private static final Duration CLIENTS_WAIT = Duration.ofSeconds(2);
+
+    private final MemberAdoption adoption;
+    private volatile boolean following;
+
+    /** The other parameters are those of {@link GuardedPeer}. */
+    public AdoptingPeer(MemberAdoption adoption, Optional<InetAddress> bindAddress, BooleanSupplier stopped, ForeignEnsembles foreign, QuorumSecurity security, BlockedAddresses blocked, Consumer<IOException> writeFailed) throws SaslException {
+        super(bindAddress, stopped, foreign, security, blocked, writeFailed);
+        this.adoption = adoption;
+        this.following = adoption.phase() != AdoptionPhase.SWITCHED;
+    }
+
+    @Override
+    public void run() {
+        if (following) {
+            followUntilSwitch();
+            if (adoption.phase() != AdoptionPhase.SWITCHED || !isRunning()) {
+                return;
+            }
+            following = false;
+            startLeaderElection();
+        }
+        super.run();
+    }
+
+    private void followUntilSwitch() {
+        try {
+            for (Optional<LeaderLink> link = adoption.awaitLeader(this); link.isPresent(); link = adoption.awaitLeader(this)) {
+                learn(link.get());
+            }
+        } catch (InterruptedException e) {
+            interrupt();
+        }
+    }
+
+    private void learn(LeaderLink link) {
+        long ownId = getMyId();
+        setMyid(link.ownId());
+        setPeerState(ServerState.OBSERVING);
+        OldLeaderLearners learners = new OldLeaderLearners(this, link);
+        try (link) {
+            if (link.takesProposals()) {
+                setFollower(learners.follower());
+                follower.followLeader();
+            } else {
+                setObserver(learners.observer());
+                observer.observeLeader();
+            }
+        } catch (Exception e) { // as ZooKeeper's own loop
+            LOG.warn("cannot follow old server {}", link.leader().line(), e);
+        } finally {
+            endLearner();
+            setMyid(ownId);
+        }
+    }
+
+    /** The shutdown flushes the transaction log, and applies all of it. */
+    private void endLearner() {
+        Learner learner = follower != null ? follower : observer;
+        if (learner != null) {
+            if (learner.zk.isRunning() && cnxnFactory instanceof DelayableConnections clients) {
+                clients.delayFor(CLIENTS_WAIT);
+            }
+            learner.shutdown();
+        }
+        setFollower(null);
+        setObserver(null);
+        setSyncMode(SyncMode.NONE);
+        setPeerState(ServerState.LOOKING);
+    }
+
+    @Override
+    public synchronized void startLeaderElection() {
+        if (!following) {
+            super.startLeaderElection();
+        }
+    }
+
+    @Override
+    public boolean isReconfigEnabled() {
+        return !following && super.isReconfigEnabled();
+    }
+
+    /** An observer without it would log nothing. */
+    @Override
+    public boolean getSyncEnabled() {
+        return following || super.getSyncEnabled();
+    }
+
+    @Override
+    QuorumServer findLearnerMaster(QuorumServer leader) {
+        return following ? leader : super.findLearnerMaster(leader);
+    }
+
+    @Override
+    public long lastZxid() {
+        return getLastLoggedZxid();
+    }
+
+    @Override
+    public long lastEpoch() throws IOException {
+        return getAcceptedEpoch();
+    }
+
+    /** Elections compare the current epoch first, so it marks the members that have everything. */
+    @Override
+    public void prepare(SwitchOrder order) throws IOException {
+        setAcceptedEpoch(Math.max(getAcceptedEpoch(), order.epoch()));
+        if (lastZxid() >= order.zxid()) {
+            setCurrentEpoch(order.epoch());
+        }
+    }
+
+    /**
+     * Members that lack the last transactions may be a majority. They have no leader until one with all is there. A
+     * configuration has a version once a leader has synced a quorum, or an operator has run {@code recover}.
+     */
+    @Override
+    protected Leader makeLeader(FileTxnSnapLog files) throws IOException {
+        SwitchOrder order = adoption.report().order().orElseThrow();
+        if (getQuorumVerifier().getVersion() == 0 && getCurrentEpoch() < order.epoch()) {
+            throw new IOException("does not lead: waits for a member that has transaction %s of the old ensemble".formatted(Zxid.text(order.zxid())));
+        }
+        return super.makeLeader(files);
+    }
+
+    @Override
+    public void shutdown() {
+        adoption.close();
+        super.shutdown();
+    }
+}

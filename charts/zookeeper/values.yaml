@@ -19,6 +19,10 @@ servers: 3
 # own, RELEASE-zookeeper-observer, with the same settings. The client Service includes them. A change restarts no member.
 observers: 0
 
+# -- Set by `arkeeper adopt`: members with empty volumes form no new ensemble, and wait until the command names the old
+# one. A change restarts no member.
+adopt: false
+
 # -- Members that a voluntary disruption, such as a node drain, must leave running. At least a majority, (servers/2)+1,
 # and at most servers-1, because a budget that allows no disruption blocks every drain. If it is not set, it is
 # servers-1: one member at a time, so that the ensemble can still lose another one. For servers=1 only 0 is possible.

@@ -15,6 +15,9 @@ data:
     {{- with .Values.observers }}
     observers={{ int64 . }}
     {{- end }}
+  {{- if .Values.adopt }}
+  adopt: "true"
+  {{- end }}
   {{- with include "zookeeper.chroots" . }}
   chroots.properties: |
     {{- . | nindent 4 }}

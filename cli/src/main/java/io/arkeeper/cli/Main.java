@@ -1,6 +1,7 @@
 package io.arkeeper.cli;
 
 import io.arkeeper.cli.access.ZkCommand;
+import io.arkeeper.cli.adopt.AdoptCommand;
 import io.arkeeper.cli.bundle.BundleCommand;
 import io.arkeeper.cli.bundle.BundleContext;
 import io.arkeeper.cli.bundle.BundleSources;
@@ -86,6 +87,7 @@ public final class Main implements Runnable {
                 .with("zk", ZkCommand.class, () -> new ZkCommand(cli))
                 .with("preflight", PreflightCommand.class, () -> new PreflightCommand(cli))
                 .with("install", InstallCommand.class, () -> new InstallCommand(cli))
+                .with("adopt", AdoptCommand.class, () -> new AdoptCommand(cli))
                 .with("upgrade", UpgradeCommand.class, () -> new UpgradeCommand(cli))
                 .with("scale", ScaleCommand.class, () -> new ScaleCommand(cli))
                 .with("roll", RollCommand.class, () -> new RollCommand(cli))

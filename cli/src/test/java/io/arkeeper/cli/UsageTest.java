@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.Installation;
-import io.arkeeper.cli.up.UpCommand;
+import io.arkeeper.cli.up.LocalStart;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -166,7 +166,7 @@ final class UsageTest {
 
     @Test
     void anotherOperatingSystem() {
-        assertThatThrownBy(() -> UpCommand.refuseOtherSystems("Mac OS X"))
+        assertThatThrownBy(() -> LocalStart.refuseOtherSystems("Mac OS X"))
                 .hasMessage("a local ensemble needs Linux, this is Mac OS X: only there every address of 127.0.0.0/8 is"
                         + " the machine's own, and each member needs one; use a virtual machine or a container");
     }

@@ -16,6 +16,8 @@ public enum Cause {
     NAME_UNRESOLVED("name-unresolved"),
     /** A new ensemble is formed once all its members have answered and agree. */
     FORMING("forming"),
+    /** It takes over an old ensemble, and neither follows that one nor has switched. */
+    ADOPTING("adopting"),
     /** Its volume holds no data of the existing ensemble, and no member that knows the configuration answers. */
     EMPTY_VOLUME("empty-volume"),
     /** Its volume holds data of another ensemble than the members that answer. */

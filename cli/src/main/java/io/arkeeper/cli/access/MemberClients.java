@@ -20,9 +20,14 @@ public final class MemberClients {
     /** @throws CommandFailure if there is none, or it does not run */
     public static MemberClient open(CliContext cli, ReleaseName name, TargetOptions where) {
         return switch (where.of(name, cli)) {
-            case LOCAL -> new LocalMemberClient(running(cli, name));
+            case LOCAL -> local(cli, name);
             case CLUSTER -> inCluster(where.connect(cli), name);
         };
+    }
+
+    /** The same for an ensemble on this machine. */
+    public static MemberClient local(CliContext cli, ReleaseName name) {
+        return new LocalMemberClient(running(cli, name));
     }
 
     private static Instance running(CliContext cli, ReleaseName name) {

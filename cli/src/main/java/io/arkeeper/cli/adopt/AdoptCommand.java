@@ -6,6 +6,7 @@ import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.command.ValuesOptions;
+import io.arkeeper.cli.up.UsersOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,23 +19,37 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-@Command(name = "adopt", description = {
-    "Take over a running ZooKeeper ensemble with its data and sessions.", "",
-    "New members follow the old ensemble without a vote and serve clients. Once the old servers have stopped, the"
-    + " members continue on their own. After an interruption, the same command continues.", "",
-    "With --local the members run on this machine, and the command waits until you have stopped the old servers."},
-    mixinStandardHelpOptions = true, exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
-    "0:the new ensemble has acknowledged a write; or --follow-only or --abort is done",
-    "1:a bug of Arkeeper's",
-    "2:values, a name or options that cannot be used",
-    "5:the old ensemble does not run",
-    "6:an ensemble of this name has data of its own",
-    "7:a port, the state directory or this operating system cannot be used",
-    "8:a member ended with a failure that a restart will not fix",
-    "10:the members did not follow or switch in time",
-    "11:not switched, because writes could be lost"})
+
+@Command(
+        name = "adopt",
+        description = {
+            "Take over a running ZooKeeper ensemble with its data and sessions.",
+            "",
+            "New members follow the old ensemble without a vote and serve clients. Once the old servers have stopped, the"
+                    + " members continue on their own. After an interruption, the same command continues.",
+            "",
+            "With --local the members run on this machine, and the command waits until you have stopped the old servers."
+        },
+        mixinStandardHelpOptions = true,
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:the new ensemble has acknowledged a write; or --follow-only or --abort is done",
+            "1:a bug of Arkeeper's",
+            "2:values, a name or options that cannot be used",
+            "5:the old ensemble does not run",
+            "6:an ensemble of this name has data of its own",
+            "7:a port, the state directory or this operating system cannot be used",
+            "8:a member ended with a failure that a restart will not fix",
+            "10:the members did not follow or switch in time",
+            "11:not switched, because writes could be lost"
+        })
 public final class AdoptCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "[OLD] NAME", arity = "0..2", hideParamSyntax = true, description = "The old StatefulSet (not with --local), and the name of the new release (default: " + ReleaseName.DEFAULT + ").")
+    @Parameters(
+            paramLabel = "[OLD] NAME",
+            arity = "0..2",
+            hideParamSyntax = true,
+            description = "The old StatefulSet (not with --local), and the name of the new release (default: "
+                    + ReleaseName.DEFAULT + ").")
     List<String> names = new ArrayList<>();
 
     @Option(names = "--local", description = "Run the new members on this machine, as `up` does.")
@@ -52,19 +67,29 @@ public final class AdoptCommand implements Callable<Integer> {
     @Mixin
     ClusterOptions cluster = new ClusterOptions();
 
-    @Option(names = "--follow-only", description = "Return once the members follow. Run it again without this to switch.")
+    @Option(
+            names = "--follow-only",
+            description = "Return once the members follow. Run it again without this to switch.")
     boolean followOnly;
 
     @Option(names = "--abort", description = "Before the switch: remove the new members and their copy of the data.")
     boolean abort;
 
-    @Option(names = "--accept-loss", description = "Switch although no member saw the old servers stop. Their last writes may be lost.")
+    @Option(
+            names = "--accept-loss",
+            description = "Switch although no member saw the old servers stop. Their last writes may be lost.")
     boolean acceptLoss;
 
-    @Option(names = {"-y", "--yes"}, description = "Do not ask.")
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask.")
     boolean yes;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "300", description = "How long each step waits for the new members (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "300",
+            description = "How long each step waits for the new members (default: ${DEFAULT-VALUE}).")
     int timeoutSeconds;
 
     @Spec
@@ -87,12 +112,14 @@ public final class AdoptCommand implements Callable<Integer> {
         }
         refuse(names.size() > 1, "--local takes one name, that of the new ensemble; list the old servers in --servers");
         refuse(cluster.areGiven(), "--local cannot be combined with --kubeconfig, --context or --namespace");
-        LocalAdoption adoption = new LocalAdoption(cli, request(0), spec.commandLine().getOut());
+        LocalAdoption adoption =
+                new LocalAdoption(cli, request(0), spec.commandLine().getOut());
         return abort ? adoption.abort() : adoption.run(oldServers, users);
     }
 
     private int inCluster(String old, AdoptRequest request) {
-        throw new CommandFailure(ExitCode.BAD_INPUT, "%s can be adopted into %s only with --local".formatted(old, request.name()));
+        throw new CommandFailure(
+                ExitCode.BAD_INPUT, "%s can be adopted into %s only with --local".formatted(old, request.name()));
     }
 
     private AdoptRequest request(int nameAt) {

@@ -9,11 +9,13 @@ import io.arkeeper.cli.terminal.Timeline;
 import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.SwitchPlanner;
+import io.arkeeper.core.adopt.SwitchPlanner.OldEnd;
 import io.arkeeper.core.adopt.SwitchStep;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.Coverage;
+import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.OldEnsembleReport;
 import io.arkeeper.core.report.SwitchOrder;
 import java.time.Duration;
@@ -25,22 +27,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import io.arkeeper.core.adopt.SwitchPlanner.OldEnd;
+
 /**
  * The steps of an adoption, wherever the members run. All state is on the members' volumes, so each step can be repeated
  * after an interruption.
  */
 public final class Adoption {
     private static final Duration LOOK = Duration.ofMillis(50); // clients wait meanwhile during the switch
+    private static final Duration LOOK_WHILE_OLD_SERVES = Duration.ofMillis(150);
 
     private final NewVoters voters;
     private final Timeline timeline;
     private final Duration timeout;
+    private final Runnable requireAlive;
     private final Map<String, String> told = new HashMap<>();
     private final Set<String> ordered = new HashSet<>();
 
     /** @param timeout for each step */
     public Adoption(MemberClient members, Timeline timeline, Duration timeout) {
+        this(members, timeline, timeout, () -> {});
+    }
+
+    /** @param requireAlive is called while a member does not answer, and throws if it never will */
+    Adoption(MemberClient members, Timeline timeline, Duration timeout, Runnable requireAlive) {
+        this.requireAlive = requireAlive;
         this.voters = new NewVoters(members);
         this.timeline = timeline;
         this.timeout = timeout;
@@ -63,20 +73,30 @@ public final class Adoption {
                 return false;
             }
             if (state.hasOwnData() && state.reports().size() == state.pods().size()) {
-                throw new CommandFailure(ExitCode.ALREADY_RUNNING, "this ensemble has data of its own, which stays as it is; adopt into a new name");
+                throw new CommandFailure(
+                        ExitCode.ALREADY_RUNNING,
+                        "this ensemble has data of its own, which stays as it is; adopt into a new name");
             }
             if (!giveOrder(state, order)) {
                 if (state.problem().isPresent()) {
                     throw new CommandFailure(ExitCode.BAD_INPUT, state.problem().get());
                 }
                 if (state.allFollow()) {
-                    state.pods().forEach(pod -> timeline.tell(progress(state.reports().get(pod))));
+                    state.pods()
+                            .forEach(pod ->
+                                    timeline.tell(progress(state.reports().get(pod))));
                     return true;
                 }
-                if (state.old().lacksMajority() && state.reports().values().stream().anyMatch(report -> report.disk().holdsData())) {
+                if (state.old().lacksMajority()
+                        && state.reports().values().stream()
+                                .anyMatch(report -> report.disk().holdsData())) {
                     return false;
                 }
-                tell("old", state.oldLeader().map(id -> "the members copy the data from old server " + id).orElse("waiting for the members to find the old leader"));
+                tell(
+                        "old",
+                        state.oldLeader()
+                                .map(id -> "the members copy the data from old server " + id)
+                                .orElse("waiting for the members to find the old leader"));
             }
             pause(waiting, state, "not all members follow the old ensemble");
         }
@@ -87,14 +107,24 @@ public final class Adoption {
         if (!state.isBeforeSwitch() || (state.isHeld() && state.views().noneMatch(OldEnsembleReport::hasLeader))) {
             return false;
         }
-        List<String> pods = state.pods().stream().filter(pod -> state.of(pod).filter(report -> report.phase() != AdoptionPhase.FOLLOWING || !ordered.contains(pod)).isPresent()).toList();
+        List<String> pods = state.pods().stream()
+                .filter(pod -> state.of(pod)
+                        .filter(report -> report.phase() != AdoptionPhase.FOLLOWING || !ordered.contains(pod))
+                        .isPresent())
+                .toList();
         ordered.addAll(voters.tell(state, pods, FollowOrder.PATH, order.toMap()));
         return !pods.isEmpty();
     }
 
     private static String progress(MemberReport member) {
         OldEnsembleReport old = member.adoption().orElseThrow().old();
-        return "%s follows old server %s: %s znodes, zxid %s, lag %s ms".formatted(member.name(), old.leader().orElseThrow(), member.znodes().orElse(0L), member.zxid().orElse("none"), old.lagMillis().orElseThrow());
+        return "%s follows old server %s: %s znodes, zxid %s, lag %s ms"
+                .formatted(
+                        member.name(),
+                        old.leader().orElseThrow(),
+                        member.znodes().orElse(0L),
+                        member.zxid().orElse("none"),
+                        old.lagMillis().orElseThrow());
     }
 
     /** Switches after the caller has stopped a majority of the old servers for good. Returns after a write. */
@@ -103,12 +133,19 @@ public final class Adoption {
     }
 
     /** Waits without a limit until the user has stopped all old servers, and switches. Returns after a write. */
-    void switchOnceStopped(FollowOrder order, boolean acceptLoss) throws InterruptedException {
+    public void switchOnceStopped(FollowOrder order, boolean acceptLoss) throws InterruptedException {
         switchOver(new SwitchPlanner(OldEnd.ALL_STOPPED, acceptLoss), state -> {
             giveOrder(state, order);
-            List<String> behind = state.pods().stream().filter(pod -> !state.follows(pod)).toList();
+            List<String> behind =
+                    state.pods().stream().filter(pod -> !state.follows(pod)).toList();
             if (state.old().hasLeader() && (!behind.isEmpty() || told.containsKey("behind"))) {
-                tell("behind", state.problem().orElse(behind.isEmpty() ? "all members follow again" : "not following at the moment: " + String.join(", ", behind)));
+                tell(
+                        "behind",
+                        state.problem()
+                                .orElse(
+                                        behind.isEmpty()
+                                                ? "all members follow again"
+                                                : "not following at the moment: " + String.join(", ", behind)));
             }
         });
     }
@@ -127,14 +164,16 @@ public final class Adoption {
                 case SwitchStep.Refuse(String reason) -> throw new CommandFailure(ExitCode.NOT_VERIFIED, reason);
                 case SwitchStep.Hold(List<String> pods) -> {
                     tell("old", "the old ensemble has stopped; switching");
-                    if (voters.tell(state, pods, AdoptionReport.HOLD_PATH, Map.of()).equals(pods)) {
+                    if (voters.tell(state, pods, AdoptionReport.HOLD_PATH, Map.of())
+                            .equals(pods)) {
                         continue;
                     }
                 }
                 case SwitchStep.Switch(SwitchOrder order, List<String> pods) -> {
                     voters.tell(state, pods, SwitchOrder.PATH, order.toMap());
                     if (pods.isEmpty() && acknowledgesWrite(state)) {
-                        timeline.tell("the new ensemble continues after zxid %s and has acknowledged a write".formatted(Zxid.text(order.zxid())));
+                        timeline.tell("the new ensemble continues after zxid %s and has acknowledged a write"
+                                .formatted(Zxid.text(order.zxid())));
                         timeline.tell(sentence(order.coverage()));
                         return;
                     }
@@ -145,28 +184,49 @@ public final class Adoption {
     }
 
     private boolean acknowledgesWrite(AdoptionState state) {
-        EnsembleHealth health = EnsembleHealth.of(state.reports().values(), state.pods().size());
-        return health.serving() == state.pods().size() && health.leader().filter(leader -> !voters.tell(state, List.of(leader.name()), "/write", Map.of()).isEmpty()).isPresent();
+        EnsembleHealth health =
+                EnsembleHealth.of(state.reports().values(), state.pods().size());
+        return health.serving() == state.pods().size()
+                && health.leader()
+                        .filter(leader -> !voters.tell(state, List.of(leader.name()), "/write", Map.of())
+                                .isEmpty())
+                        .isPresent();
     }
 
     private static String sentence(Coverage coverage) {
         return switch (coverage) {
             case VERIFIED -> "verified: it has every write that the old ensemble acknowledged";
-            case UNVERIFIED -> "it has all that the old leader sent. The leader ended too early to confirm that, so writes"
-                + " that old servers acknowledged in their last moment are not verified";
+            case UNVERIFIED ->
+                "it has all that the old leader sent. The leader ended too early to confirm that, so writes"
+                        + " that old servers acknowledged in their last moment are not verified";
             case UNKNOWN -> "writes that the old ensemble acknowledged while no member followed it are lost";
         };
+    }
+
+    /** Waits until the reports show whether a member has switched. */
+    void awaitPhases() throws InterruptedException {
+        Stopwatch waiting = Stopwatch.sinceNow();
+        for (AdoptionState state = state();
+                !state.isBeforeSwitch() && !state.isSwitched() && !state.hasOwnData();
+                state = state()) {
+            pause(waiting, state, "not all members answer");
+        }
     }
 
     /** @throws CommandFailure unless the members can be deleted without the loss of a write */
     public void requireUndoable() {
         AdoptionState state = state();
         if (state.isSwitched() || state.hasOwnData()) {
-            throw new CommandFailure(ExitCode.BAD_INPUT, "the members are an ensemble of their own, with writes that no"
-                + " old server has; --abort works only before the switch. Nothing was changed");
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "the members are an ensemble of their own, with writes that no"
+                            + " old server has; --abort works only before the switch. Nothing was changed");
         }
         if (!state.isBeforeSwitch()) {
-            throw new CommandFailure(ExitCode.TOO_LATE, "no answer from %s, which may have switched; try again. Nothing was changed".formatted(String.join(", ", state.unknown())));
+            throw new CommandFailure(
+                    ExitCode.TOO_LATE,
+                    "no answer from %s, which may have switched; try again. Nothing was changed"
+                            .formatted(String.join(", ", state.unknown())));
         }
     }
 
@@ -180,9 +240,16 @@ public final class Adoption {
         if (waiting.elapsed().compareTo(timeout) > 0) {
             List<String> sentences = new ArrayList<>();
             sentences.add("%s after %d s; the same command continues".formatted(what, timeout.toSeconds()));
-            state.pods().forEach(pod -> sentences.add(pod + ": " + Optional.ofNullable(state.reports().get(pod)).map(MemberReport::reason).orElse("does not answer")));
+            state.pods()
+                    .forEach(pod -> sentences.add(pod + ": "
+                            + Optional.ofNullable(state.reports().get(pod))
+                                    .map(MemberReport::reason)
+                                    .orElse("does not answer")));
             throw new CommandFailure(ExitCode.TOO_LATE, sentences);
         }
-        Thread.sleep(LOOK);
+        if (!state.unknown().isEmpty()) {
+            requireAlive.run();
+        }
+        Thread.sleep(state.old().hasLeader() ? LOOK_WHILE_OLD_SERVES : LOOK);
     }
 }

@@ -3,38 +3,42 @@ package io.arkeeper.cli.adopt;
 import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.access.MemberClients;
 import io.arkeeper.cli.command.CliContext;
+import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.NoInstance;
-import io.arkeeper.cli.local.Instance;
-import io.arkeeper.cli.local.InstanceDirectory;
-import io.arkeeper.cli.local.release.ChartValues;
 import io.arkeeper.cli.terminal.Timeline;
 import io.arkeeper.cli.up.DownCommand;
+import io.arkeeper.cli.up.UsersOption;
 import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldServers;
 import io.arkeeper.core.adopt.OldSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.Optional;
+
 /** {@code adopt --local}: the new members run on this machine, and the user stops the old servers. */
 record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
     int run(OldServerOptions old, UsersOption users) throws IOException, InterruptedException {
         OldSettings settings = old.settings();
         FollowOrder order = old.order(settings);
-        ChartValues values = request.values().read(LocalStart.LAPTOP_VALUES, settings.values()).with(List.of("adopt=true"));
         Timeline timeline = new Timeline(out);
+        LocalMembers local = members();
+        requireAdopted();
+        requireSame(order.servers());
         settings.warnings().forEach(warning -> timeline.tell("warning: " + warning));
-        if (instance().isEmpty()) {
+        if (local.instance().isEmpty()) {
             OldServerOptions.requireRunning(order.servers());
-        }
-        if (instance().filter(Instance::isSupervised).isEmpty()) {
             timeline.tell("starting the members of " + request.name());
-            new LocalStart(cli, request.name(), instance().map(Instance::namespace).orElse("default")).inBackground(values, users, request.timeout());
+            local.create(settings, request.values(), users, timeline);
+        } else if (!local.run()) {
+            timeline.tell("starting the members of %s again".formatted(request.name()));
+            local.start(request.values(), users);
         }
         try (MemberClient members = MemberClients.local(cli, request.name())) {
-            Adoption adoption = new Adoption(members, timeline, request.timeout());
+            Adoption adoption = new Adoption(members, timeline, request.timeout(), local::requireAlive);
             boolean follows = adoption.follow(order);
             if (follows) {
+                local.directory().adopted().writeServers(order.servers());
                 showHowToSwitch(adoption.state().oldLeader());
             }
             if (request.followOnly()) {
@@ -42,8 +46,14 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
             }
             adoption.switchOnceStopped(order, request.acceptLoss());
         }
-        out.printf("%n%s serves on its own.%n%n  connect  %s%n  next     %s%n%n", request.name(), connectString(), line("status"));
-        out.println("Disable the old servers: if they start again, they serve outdated data to clients that list them.");
+        if (OldServerOptions.anyRuns(order.servers())) {
+            timeline.tell("warning: old servers run again, and the new ensemble does not get their writes; stop them");
+        }
+        out.printf(
+                "%n%s serves on its own.%n%n  connect  %s%n  next     %s%n%n",
+                request.name(), members().connectString(), line("status"));
+        out.println(
+                "Disable the old servers: if they start again, they serve outdated data to clients that list them.");
         return ExitCode.OK;
     }
 
@@ -53,12 +63,16 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
     }
 
     private void showHowToSwitch(Optional<Long> leader) {
-        out.printf("%nThe members are following the old ensemble and serve clients.%n%n  connect  %s%n%n", connectString());
+        out.printf(
+                "%nThe members are following the old ensemble and serve clients.%n%n  connect  %s%n%n",
+                members().connectString());
         out.println("Move the clients to these addresses.");
         if (request.followOnly()) {
             out.println("Then run this command without --follow-only, before you stop the old servers.");
         } else {
-            out.printf("Then stop the old servers: the followers first, the leader%s half a second later.%n", leader.map(id -> " (now server " + id + ")").orElse(""));
+            out.printf(
+                    "Then stop the old servers: the followers first, the leader%s half a second later.%n",
+                    leader.map(id -> " (now server " + id + ")").orElse(""));
             out.println("Waiting until all have stopped. After Ctrl-C, the same command continues.");
         }
         out.printf("To undo: %s --local --abort%n%n", line("adopt"));
@@ -66,27 +80,48 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
     }
 
     int abort() throws IOException, InterruptedException {
-        if (instance().isEmpty()) {
+        LocalMembers local = members();
+        if (local.instance().isEmpty()) {
             out.println(NoInstance.sentence(request.name(), cli.state()));
             return ExitCode.OK;
         }
-        try (MemberClient members = MemberClients.local(cli, request.name())) {
-            new Adoption(members, new Timeline(out), request.timeout()).requireUndoable();
+        requireAdopted();
+        if (!local.run()) {
+            out.println("Starting the members, to see whether they have switched.");
+            local.startAsBefore();
         }
-        InstanceDirectory directory = cli.state().of(request.name().text());
-        DownCommand.stop(instance().orElseThrow(), directory, out);
-        directory.delete();
+        try (MemberClient members = MemberClients.local(cli, request.name())) {
+            Adoption adoption = new Adoption(members, new Timeline(out), request.timeout(), local::requireAlive);
+            adoption.awaitPhases();
+            adoption.requireUndoable();
+        }
+        DownCommand.stop(local.instance().orElseThrow(), local.directory(), out);
+        local.directory().delete();
         out.println("Its copy of the data is deleted. The old servers have every write.");
         return ExitCode.OK;
     }
 
-    private Optional<Instance> instance() {
-        return cli.state().instance(request.name().text());
+    private void requireAdopted() {
+        if (members().instance().isPresent() && !members().directory().adopted().exist()) {
+            throw new CommandFailure(
+                    ExitCode.ALREADY_RUNNING,
+                    "%s exists and has data of its own; adopt into a new name. Nothing was changed"
+                            .formatted(request.name()));
+        }
     }
 
-    private String connectString() {
-        Instance instance = instance().orElseThrow();
-        return instance.secureConnectString().orElseGet(instance::connectString);
+    private void requireSame(OldServers given) throws IOException {
+        Optional<OldServers> earlier = members().directory().adopted().servers();
+        if (earlier.isPresent() && !earlier.get().sharesServerWith(given)) {
+            throw new CommandFailure(
+                    ExitCode.ALREADY_RUNNING,
+                    "%s has the data of the old servers %s; name these, or adopt into a new name. Nothing was changed"
+                            .formatted(request.name(), earlier.get().text()));
+        }
+    }
+
+    private LocalMembers members() {
+        return new LocalMembers(cli, request.name());
     }
 
     private String line(String command) {

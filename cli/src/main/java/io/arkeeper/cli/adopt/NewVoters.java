@@ -5,8 +5,10 @@ import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.HttpGet;
+import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.adopt.AdoptionState;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+
 /** Asks the new voters and gives them orders, all at once. */
 final class NewVoters {
     private static final Executor THREADS = Thread::startVirtualThread;
@@ -29,13 +32,18 @@ final class NewVoters {
     }
 
     AdoptionState state() {
-        List<String> pods = client.pods().stream().filter(pod -> !MemberIdentity.isObserverPod(pod)).toList();
+        List<String> pods = client.pods().stream()
+                .filter(pod -> !MemberIdentity.isObserverPod(pod))
+                .toList();
         Map<String, MemberReport> reports = new HashMap<>();
-        each(pods, pod -> client.ask(pod, MemberReport.PATH, MemberClient.SHORT)).forEach((pod, answer) -> {
-            if (answer.isSuccess()) {
-                MemberReports.read(answer.body()).filter(report -> report.name().equals(pod)).ifPresent(report -> reports.put(pod, report));
-            }
-        });
+        each(pods, pod -> client.ask(pod, MemberReport.PATH, MemberClient.SHORT))
+                .forEach((pod, answer) -> {
+                    if (answer.isSuccess()) {
+                        MemberReports.read(answer.body())
+                                .filter(report -> report.name().equals(pod))
+                                .ifPresent(report -> reports.put(pod, report));
+                    }
+                });
         return new AdoptionState(pods, reports);
     }
 
@@ -45,10 +53,13 @@ final class NewVoters {
      * @throws CommandFailure where a member says that it never can
      */
     List<String> tell(AdoptionState state, List<String> pods, String path, Map<String, Object> order) {
-        Map<String, HttpGet.Answer> answers = each(pods, pod -> client.tell(pod, state.reports().get(pod).controlPort().orElseThrow(), path, json(order)));
+        Map<String, HttpGet.Answer> answers = each(
+                pods,
+                pod -> client.tell(pod, state.reports().get(pod).controlPort().orElseThrow(), path, json(order)));
         answers.forEach((pod, answer) -> {
             if (answer.status() == NEVER) {
-                throw new CommandFailure(ExitCode.BAD_INPUT, pod + ": " + answer.body().strip());
+                throw new CommandFailure(
+                        ExitCode.BAD_INPUT, pod + ": " + answer.body().strip());
             }
         });
         return pods.stream().filter(pod -> answers.get(pod).isSuccess()).toList();

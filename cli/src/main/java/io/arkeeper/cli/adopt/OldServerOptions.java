@@ -25,38 +25,57 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
+
 /** The options that describe old servers outside of Kubernetes. */
-final class OldServerOptions {
+public final class OldServerOptions {
     private static final int CONNECT_MILLIS = 2000;
 
-    @Option(names = "--servers", paramLabel = "LIST", description = "With --local: all old servers as in their zoo.cfg, e.g. 1=zk1:2888:3888,2=zk2:2888:3888,…")
+    @Option(
+            names = "--servers",
+            paramLabel = "LIST",
+            description = "With --local: all old servers as in their zoo.cfg, e.g. 1=zk1:2888:3888,2=zk2:2888:3888,…")
     Optional<String> servers = Optional.empty();
 
-    @Option(names = "--old-config", paramLabel = "FILE", description = "With --local: an old server's zoo.cfg, for its tickTime, limits, and TLS and SASL between the"
-        + " servers. Add its -D options as lines, e.g. " + OldCredentialFiles.JAAS + "=FILE.")
+    @Option(
+            names = "--old-config",
+            paramLabel = "FILE",
+            description =
+                    "With --local: an old server's zoo.cfg, for its tickTime, limits, and TLS and SASL between the"
+                            + " servers. Add its -D options as lines, e.g. " + OldCredentialFiles.JAAS + "=FILE.")
     Optional<Path> config = Optional.empty();
 
-    boolean areGiven() {
+    public boolean areGiven() {
         return servers.isPresent() || config.isPresent();
     }
 
-    OldSettings settings() {
+    public OldSettings settings() {
         Properties keys = new Properties();
         if (config.isPresent()) {
             try {
                 keys.load(new StringReader(TextFile.read(config.get())));
             } catch (IOException | IllegalArgumentException e) {
-                throw new InvalidSetting("%s cannot be read (%s); check the path given with --old-config".formatted(config.get(), e.getClass().getSimpleName()));
+                throw new InvalidSetting("%s cannot be read (%s); check the path given with --old-config"
+                        .formatted(config.get(), e.getClass().getSimpleName()));
             }
         }
-        return new OldSettings(keys.stringPropertyNames().stream().collect(Collectors.toMap(key -> key.replaceFirst("^-D", ""), keys::getProperty, (first, _) -> first)));
+        return new OldSettings(keys.stringPropertyNames().stream()
+                .collect(Collectors.toMap(key -> key.replaceFirst("^-D", ""), keys::getProperty, (first, _) -> first)));
     }
 
+    /** For members that resolve the servers' names themselves. */
+    public FollowOrder orderByName(OldSettings settings) {
+        OldServers old = OldServers.parse(servers.orElseThrow(
+                () -> new InvalidSetting("the old servers are missing; add --servers \"1=HOST:2888:3888,2=…,3=…\"")));
+        return new FollowOrder(old, OldCredentialFiles.read(settings, this::read), Map.of());
+    }
+
+    /** With the addresses that the names have on this machine. */
     FollowOrder order(OldSettings settings) {
-        OldServers old = OldServers.parse(servers.orElseThrow(() -> new InvalidSetting("--local needs the old servers; add --servers \"1=HOST:2888:3888,2=…,3=…\"")));
+        FollowOrder order = orderByName(settings);
         Map<String, String> addresses = new HashMap<>();
-        old.all().forEach(server -> address(server.host()).ifPresent(found -> addresses.put(server.host(), found)));
-        return new FollowOrder(old, OldCredentialFiles.read(settings, this::read), addresses);
+        order.servers().all().forEach(server -> address(server.host())
+                .ifPresent(found -> addresses.put(server.host(), found)));
+        return new FollowOrder(order.servers(), order.credentials(), addresses);
     }
 
     private byte[] read(String path) throws IOException {
@@ -70,19 +89,32 @@ final class OldServerOptions {
         return Optional.ofNullable(new InetSocketAddress(host, 0).getAddress()).map(InetAddress::getHostAddress);
     }
 
-    /** @throws CommandFailure unless a majority of the old voters listens */
-    static void requireRunning(OldServers old) {
+    static boolean anyRuns(OldServers old) {
+        return unreachable(old).size() < old.voters().size();
+    }
+
+    /** A sentence for each voter that does not listen. */
+    private static List<String> unreachable(OldServers old) {
         List<String> problems = new ArrayList<>();
         for (OldServer server : old.voters()) {
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(server.host(), server.electionPort()), CONNECT_MILLIS);
             } catch (IOException e) {
-                problems.add("old server %s does not answer on its election port (%s)".formatted(server.line(), e instanceof UnknownHostException ? "its name does not resolve" : e.getMessage()));
+                problems.add("old server %s does not answer on its election port (%s)"
+                        .formatted(
+                                server.line(),
+                                e instanceof UnknownHostException ? "its name does not resolve" : e.getMessage()));
             }
         }
+        return problems;
+    }
+
+    /** @throws CommandFailure unless a majority of the old voters listens */
+    static void requireRunning(OldServers old) {
+        List<String> problems = unreachable(old);
         if (old.voters().size() - problems.size() < old.majority()) {
             problems.add("most old servers must run; start them, or correct --servers. A standalone server has no"
-                + " election port and cannot be followed: see docs/migrate.md. Nothing was changed");
+                    + " election port and cannot be followed: see docs/migrate.md. Nothing was changed");
             throw new CommandFailure(ExitCode.NOT_RUNNING, problems);
         }
     }

@@ -34,7 +34,7 @@ public final class ClusterOptions {
             description = "The namespace of the release (default: the context's).")
     Optional<String> namespace = Optional.empty();
 
-    boolean areGiven() {
+    public boolean areGiven() {
         return kubeconfig.isPresent() || context.isPresent() || namespace.isPresent();
     }
 

@@ -101,6 +101,7 @@ final class PodAdvice {
             case FORMING ->
                 "a new ensemble needs an answer from each of its members: fix those that do not answer, then it"
                         + " continues by itself";
+            case ADOPTING -> "run the same `arkeeper adopt` command again to continue, or add --abort to undo it";
             case EMPTY_VOLUME ->
                 "its volume is empty, so it has no vote until it is synced from a leader: bring back the members or"
                         + " volumes it waits for";

@@ -18,8 +18,10 @@ import java.util.stream.Collectors;
  * @param serving how many of them serve clients
  * @param observers how many members have no vote
  * @param observing how many of these serve clients
+ * @param adopting whether members take over an old ensemble and have not switched
  */
-public record EnsembleHealth(Optional<MemberReport> leader, int voters, int serving, int observers, int observing) {
+public record EnsembleHealth(
+        Optional<MemberReport> leader, int voters, int serving, int observers, int observing, boolean adopting) {
 
     /**
      * The health, judged by the newest configuration any of the members knows.
@@ -43,7 +45,8 @@ public record EnsembleHealth(Optional<MemberReport> leader, int voters, int serv
                 config.isPresent() ? voting.size() : expected,
                 common(voting, serving),
                 observers.size(),
-                common(observers, serving));
+                common(observers, serving),
+                members.stream().anyMatch(MemberReport::isAdopting));
     }
 
     /** The newest configuration that any of the members knows. */
@@ -85,6 +88,10 @@ public record EnsembleHealth(Optional<MemberReport> leader, int voters, int serv
     }
 
     private String quorum() {
+        if (adopting && leader.isEmpty()) {
+            return "No quorum of its own yet: %d of %s following an old ensemble; 'arkeeper adopt' switches."
+                    .formatted(serving, Plural.of(voters, "member"));
+        }
         if (leader.isEmpty() && serving >= majority()) {
             return "No quorum: %d of %s serving, but no leader answers; an election is running, or the leader is slow."
                     .formatted(serving, Plural.of(voters, "voter"));

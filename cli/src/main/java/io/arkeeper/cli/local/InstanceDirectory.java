@@ -11,6 +11,7 @@ import java.nio.file.Path;
  * manifest.yaml            what Helm rendered
  * hosts                    the members' DNS
  * client/                  certificate, key and CA for clients, and the passwords of users
+ * adopted/                 the old servers, and the values that `adopt` chose
  * logs/POD.log             each member's output
  * pods/POD/VOLUME          ConfigMaps and empty directories, new with each pod
  * volumes/CLAIM-POD        data, which `down` keeps
@@ -36,6 +37,10 @@ public record InstanceDirectory(Path root) {
 
     public ClientCredentials client() {
         return new ClientCredentials(root.resolve("client"));
+    }
+
+    public AdoptedFiles adopted() {
+        return new AdoptedFiles(root.resolve("adopted"));
     }
 
     public Path supervisorLog() {

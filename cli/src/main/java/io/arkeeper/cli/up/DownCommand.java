@@ -73,14 +73,15 @@ public final class DownCommand extends ReleaseCommand {
         return ExitCode.OK;
     }
 
-    private void stop(Instance instance, InstanceDirectory directory, PrintWriter out)
+    /** Returns once all its processes have ended. */
+    public static void stop(Instance instance, InstanceDirectory directory, PrintWriter out)
             throws IOException, InterruptedException {
         List<ProcessId> members = instance.alive().stream()
                 .map(PodStatus::process)
                 .flatMap(Optional::stream)
                 .toList();
         if (!instance.isSupervised() && members.isEmpty()) {
-            out.printf("%s is not running.%n", name);
+            out.printf("%s is not running.%n", instance.name());
             return;
         }
         Stopwatch stopwatch = Stopwatch.sinceNow();
@@ -98,11 +99,11 @@ public final class DownCommand extends ReleaseCommand {
             }
             Thread.sleep(POLL_INTERVAL_MILLIS);
         }
-        out.printf("%s has stopped (%s).%n", name, stopwatch);
+        out.printf("%s has stopped (%s).%n", instance.name(), stopwatch);
     }
 
-    private Duration gracePeriod(Instance instance, InstanceDirectory directory) throws IOException {
-        return ReleaseReader.read(name.text(), instance.namespace(), Files.readString(directory.manifest()))
+    private static Duration gracePeriod(Instance instance, InstanceDirectory directory) throws IOException {
+        return ReleaseReader.read(instance.name(), instance.namespace(), Files.readString(directory.manifest()))
                 .template()
                 .gracePeriod();
     }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
  * The users of a local ensemble. In a cluster they are in a Secret that the chart does not create; here a file replaces
  * it, in the format of {@code kubectl create secret generic --from-env-file}.
  */
-final class UsersOption {
+public final class UsersOption {
 
     @Option(
             names = "--users",
@@ -34,6 +34,10 @@ final class UsersOption {
             description = "Users that may log in, as NAME=PASSWORD, one per line. Replaces the Secret that"
                     + " auth.users.existingSecret names.")
     Optional<Path> file = Optional.empty();
+
+    public boolean isGiven() {
+        return file.isPresent();
+    }
 
     /** The values with the name of the Secret, if there are users. */
     ChartValues in(ChartValues values) {

@@ -3,6 +3,7 @@ package io.arkeeper.core.adopt;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.Coverage;
+import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.OldEnsembleReport;
 import io.arkeeper.core.report.OldState;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /**
  * The new voters at one moment of an adoption.
  *
@@ -19,7 +21,9 @@ import java.util.stream.Stream;
 public record AdoptionState(List<String> pods, Map<String, MemberReport> reports) {
     /** The pods in a phase. */
     public List<String> in(AdoptionPhase phase) {
-        return pods.stream().filter(pod -> of(pod).filter(report -> report.phase() == phase).isPresent()).toList();
+        return pods.stream()
+                .filter(pod -> of(pod).filter(report -> report.phase() == phase).isPresent())
+                .toList();
     }
 
     public Optional<AdoptionReport> of(String pod) {
@@ -33,7 +37,10 @@ public record AdoptionState(List<String> pods, Map<String, MemberReport> reports
 
     /** What each member sees of the old ensemble. */
     public Stream<OldEnsembleReport> views() {
-        return pods.stream().flatMap(pod -> of(pod).stream()).map(AdoptionReport::old).filter(old -> !old.servers().isEmpty());
+        return pods.stream()
+                .flatMap(pod -> of(pod).stream())
+                .map(AdoptionReport::old)
+                .filter(old -> !old.servers().isEmpty());
     }
 
     public Optional<Long> oldLeader() {
@@ -51,7 +58,10 @@ public record AdoptionState(List<String> pods, Map<String, MemberReport> reports
 
     /** Whether the pod serves clients behind the old leader and keeps up with it. */
     public boolean follows(String pod) {
-        return of(pod).map(AdoptionReport::old).filter(old -> old.lagMillis().isPresent() && old.coverage() != Coverage.UNKNOWN).isPresent() && reports.get(pod).ready();
+        return of(pod).map(AdoptionReport::old)
+                        .filter(old -> old.lagMillis().isPresent() && old.coverage() != Coverage.UNKNOWN)
+                        .isPresent()
+                && reports.get(pod).ready();
     }
 
     public boolean allFollow() {
@@ -70,12 +80,15 @@ public record AdoptionState(List<String> pods, Map<String, MemberReport> reports
 
     /** Whether a member holds data that it did not get by an adoption. */
     public boolean hasOwnData() {
-        return reports.values().stream().anyMatch(report -> report.adoption().isEmpty() && report.disk().holdsData());
+        return reports.values().stream()
+                .anyMatch(report -> report.adoption().isEmpty() && report.disk().holdsData());
     }
 
     /** Whether no member can have switched, also none that does not answer: all are held before the first does. */
     public boolean isBeforeSwitch() {
-        return !isSwitched() && !hasOwnData() && (unknown().isEmpty() || !in(AdoptionPhase.FOLLOWING).isEmpty());
+        return !isSwitched()
+                && !hasOwnData()
+                && (unknown().isEmpty() || !in(AdoptionPhase.FOLLOWING).isEmpty());
     }
 
     public Optional<String> problem() {

@@ -5,6 +5,7 @@ import io.arkeeper.core.report.OldEnsembleReport;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+
 /**
  * Finds a member's {@link Coverage}.
  *
@@ -13,8 +14,11 @@ import java.util.OptionalLong;
  * the old ensemble could serve. Not safe for several threads.
  */
 public final class CoverageClock {
-    /** Covers the pause between markers, and the synchronisation with a newly elected leader. */
+    /** Covers the pause between markers, and a lag that the socket buffers. */
     private static final Duration LONGEST_UNCONFIRMED = Duration.ofSeconds(3);
+
+    /** Of that time, without a link. Covers the start of a newly elected leader, which does not serve yet. */
+    private static final Duration LONGEST_UNFOLLOWED = Duration.ofSeconds(1);
 
     /** The leader may still read the last acknowledgements of a voter that has ended, and commit. */
     private static final Duration LAST_COMMITS = Duration.ofMillis(50);
@@ -27,6 +31,7 @@ public final class CoverageClock {
 
     private long now;
     private long served;
+    private long unfollowed;
     private boolean mayServe;
     private OptionalLong majorityLostAt = OptionalLong.empty();
     private Optional<Marker> returned = Optional.empty();
@@ -40,6 +45,7 @@ public final class CoverageClock {
     public void advance(long time, OldEnsembleReport old) {
         if (mayServe || old.mayServe()) {
             served += time - now;
+            unfollowed += old.lagMillis().isEmpty() ? time - now : 0;
         }
         now = time;
         mayServe = old.mayServe();
@@ -53,13 +59,17 @@ public final class CoverageClock {
 
     public void returned(Marker marker) {
         returned = Optional.of(marker);
+        unfollowed = 0;
     }
 
     public Coverage coverage() {
-        if (returned.isEmpty() || served - returned.get().served() > LONGEST_UNCONFIRMED.toNanos()) {
+        if (returned.isEmpty()
+                || unfollowed > LONGEST_UNFOLLOWED.toNanos()
+                || served - returned.get().served() > LONGEST_UNCONFIRMED.toNanos()) {
             return Coverage.UNKNOWN;
         }
-        boolean drained = majorityLostAt.isPresent() && returned.get().sentAt() - majorityLostAt.getAsLong() >= LAST_COMMITS.toNanos();
+        boolean drained = majorityLostAt.isPresent()
+                && returned.get().sentAt() - majorityLostAt.getAsLong() >= LAST_COMMITS.toNanos();
         return drained ? Coverage.VERIFIED : Coverage.UNVERIFIED;
     }
 }

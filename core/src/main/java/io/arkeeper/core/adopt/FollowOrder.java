@@ -1,7 +1,9 @@
 package io.arkeeper.core.adopt;
 
-import java.util.Collections;
+import io.arkeeper.core.report.FieldReader;
+import io.arkeeper.core.report.FieldWriter;
 import java.util.Map;
+
 /**
  * Tells a member which ensemble to follow.
  *
@@ -13,22 +15,26 @@ public record FollowOrder(OldServers servers, OldCredentials credentials, Map<St
     /** Bytes of its JSON; enough for a trust store with all public CAs. */
     public static final int LONGEST = 1 << 20;
 
-    /** Whether both orders name the same ensemble, as far as addresses tell. */
-    public boolean sharesServerWith(FollowOrder other) {
-        return !Collections.disjoint(servers.all(), other.servers.all());
-    }
-
     /** This order; where it has no credentials, with those of an earlier one. */
     public FollowOrder after(FollowOrder earlier) {
-        return credentials.equals(OldCredentials.NONE) ? new FollowOrder(servers, earlier.credentials, addresses) : this;
+        return credentials.equals(OldCredentials.NONE)
+                ? new FollowOrder(servers, earlier.credentials, addresses)
+                : this;
     }
 
     public static FollowOrder from(FieldReader fields) {
         String servers = fields.required("servers", FieldReader::text);
-        return new FollowOrder(fields.parse("servers", "old servers", () -> OldServers.parse(servers)), OldCredentials.from(fields), fields.object("addresses").map(FieldReader::asTexts).orElse(Map.of()));
+        return new FollowOrder(
+                fields.parse("servers", "old servers", () -> OldServers.parse(servers)),
+                OldCredentials.from(fields),
+                fields.object("addresses").map(FieldReader::asTexts).orElse(Map.of()));
     }
 
     public Map<String, Object> toMap() {
-        return new FieldWriter().put("servers", servers.text()).put("addresses", addresses).putAll(credentials.toMap()).toMap();
+        return new FieldWriter()
+                .put("servers", servers.text())
+                .put("addresses", addresses)
+                .putAll(credentials.toMap())
+                .toMap();
     }
 }

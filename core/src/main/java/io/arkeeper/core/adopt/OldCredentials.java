@@ -1,7 +1,10 @@
 package io.arkeeper.core.adopt;
 
+import io.arkeeper.core.report.FieldReader;
+import io.arkeeper.core.report.FieldWriter;
 import java.util.Map;
 import java.util.Optional;
+
 /** What the old servers expect of a peer: a certificate, a login, both or neither. */
 public record OldCredentials(Optional<Tls> tls, Optional<Login> login) {
     public static final OldCredentials NONE = new OldCredentials(Optional.empty(), Optional.empty());
@@ -9,7 +12,8 @@ public record OldCredentials(Optional<Tls> tls, Optional<Login> login) {
     /** @param base64 a file in the format JKS, PKCS12 or PEM */
     public record Store(String base64, String password) {
         private static Store from(FieldReader fields) {
-            return new Store(fields.required("base64", FieldReader::text), fields.required("password", FieldReader::text));
+            return new Store(
+                    fields.required("base64", FieldReader::text), fields.required("password", FieldReader::text));
         }
 
         private Map<String, Object> toMap() {
@@ -25,7 +29,10 @@ public record OldCredentials(Optional<Tls> tls, Optional<Login> login) {
     /** @param checksNames whether an old server's certificate must name its host */
     public record Tls(Store keys, Store trust, boolean checksNames) {
         private static Tls from(FieldReader fields) {
-            return new Tls(Store.from(fields.required("keys", FieldReader::object)), Store.from(fields.required("trust", FieldReader::object)), fields.isTrue("checksNames"));
+            return new Tls(
+                    Store.from(fields.required("keys", FieldReader::object)),
+                    Store.from(fields.required("trust", FieldReader::object)),
+                    fields.isTrue("checksNames"));
         }
 
         private Map<String, Object> toMap() {
@@ -36,7 +43,8 @@ public record OldCredentials(Optional<Tls> tls, Optional<Login> login) {
     /** For SASL with DIGEST-MD5. */
     public record Login(String user, String password) {
         private static Login from(FieldReader fields) {
-            return new Login(fields.required("user", FieldReader::text), fields.required("password", FieldReader::text));
+            return new Login(
+                    fields.required("user", FieldReader::text), fields.required("password", FieldReader::text));
         }
 
         private Map<String, Object> toMap() {
@@ -50,10 +58,14 @@ public record OldCredentials(Optional<Tls> tls, Optional<Login> login) {
     }
 
     static OldCredentials from(FieldReader fields) {
-        return new OldCredentials(fields.object("tls").map(Tls::from), fields.object("login").map(Login::from));
+        return new OldCredentials(
+                fields.object("tls").map(Tls::from), fields.object("login").map(Login::from));
     }
 
     Map<String, Object> toMap() {
-        return new FieldWriter().putIfKnown("tls", tls.map(Tls::toMap)).putIfKnown("login", login.map(Login::toMap)).toMap();
+        return new FieldWriter()
+                .putIfKnown("tls", tls.map(Tls::toMap))
+                .putIfKnown("login", login.map(Login::toMap))
+                .toMap();
     }
 }

@@ -4,6 +4,7 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.Role;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
  * A {@code server.N} line of the old ensemble. Unlike a member, it may have any id, and an address as its host.
  *
@@ -11,14 +12,16 @@ import java.util.regex.Pattern;
  */
 public record OldServer(long id, String host, int quorumPort, int electionPort, Role role) {
     private static final Pattern LINE = Pattern.compile(
-        "(?:server\\.)?(\\d{1,18})=(\\[[\\p{XDigit}:.]+]|[\\w.-]+):(\\d{1,5}):(\\d{1,5})"
-        + "(?::(participant|observer))?(?:;[^=]*)?", Pattern.CASE_INSENSITIVE);
+            "(?:server\\.)?(\\d{1,18})=(\\[[\\p{XDigit}:.]+]|[\\w.-]+):(\\d{1,5}):(\\d{1,5})"
+                    + "(?::(participant|observer))?(?:;[^=]*)?",
+            Pattern.CASE_INSENSITIVE);
     private static final int HIGHEST_PORT = 65535;
 
     static OldServer parse(String text) {
         Matcher line = LINE.matcher(text);
         if (!line.matches()) {
-            throw invalid(text, "ID=HOST:QUORUM-PORT:ELECTION-PORT", "copy it from the old zoo.cfg, as in 1=zk1:2888:3888");
+            throw invalid(
+                    text, "ID=HOST:QUORUM-PORT:ELECTION-PORT", "copy it from the old zoo.cfg, as in 1=zk1:2888:3888");
         }
         int quorum = Integer.parseInt(line.group(3));
         int election = Integer.parseInt(line.group(4));

@@ -4,6 +4,7 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.InvalidSettings;
 import io.arkeeper.core.Role;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+
 /** The servers of the old ensemble, in the order of their ids. */
 public record OldServers(List<OldServer> all) {
     private static final int MOST = 64; // each costs every member a thread and a connection
@@ -22,8 +24,9 @@ public record OldServers(List<OldServer> all) {
             throw new InvalidSetting("the number of old servers", all.size(), "at most " + MOST, "omit the observers");
         }
         if (all.stream().noneMatch(server -> server.role() == Role.VOTER)) {
-            throw new InvalidSetting("no old server votes; list each server.N line of the old zoo.cfg. A standalone server"
-                + " has none and cannot be followed: stop it and move its data, see docs/migrate.md");
+            throw new InvalidSetting(
+                    "no old server votes; list each server.N line of the old zoo.cfg. A standalone server"
+                            + " has none and cannot be followed: stop it and move its data, see docs/migrate.md");
         }
         requireDistinct(all, server -> "the id " + server.id());
         requireDistinct(all, server -> "the address " + server.host() + ":" + server.electionPort());
@@ -33,7 +36,8 @@ public record OldServers(List<OldServer> all) {
         Set<String> seen = new HashSet<>();
         for (OldServer server : servers) {
             if (!seen.add(property.apply(server))) {
-                throw new InvalidSetting("two old servers have %s; list each one once".formatted(property.apply(server)));
+                throw new InvalidSetting(
+                        "two old servers have %s; list each one once".formatted(property.apply(server)));
             }
         }
     }
@@ -47,7 +51,8 @@ public record OldServers(List<OldServer> all) {
     public static OldServers parse(String text) {
         List<OldServer> servers = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        for (String entry : text.replaceAll("(?U)\\s+", " ").replaceAll(" ?= ?", "=").split("[ ,，]")) {
+        for (String entry :
+                text.replaceAll("(?U)\\s+", " ").replaceAll(" ?= ?", "=").split("[ ,，]")) {
             try {
                 if (!entry.isEmpty()) {
                     servers.add(OldServer.parse(entry));
@@ -70,13 +75,22 @@ public record OldServers(List<OldServer> all) {
         return voters().size() / 2 + 1;
     }
 
+    /** Whether both are the same ensemble, as far as addresses tell. */
+    public boolean sharesServerWith(OldServers other) {
+        return !Collections.disjoint(all, other.all);
+    }
+
     public boolean has(long id) {
         return all.stream().anyMatch(server -> server.id() == id);
     }
 
     /** The id of a member while it follows. It is the first byte of session ids, so no old server may end in it. */
     public long followingId(int ordinal) {
-        return LongStream.iterate(FIRST_FOLLOWING_ID, id -> id + 1).filter(id -> all.stream().noneMatch(server -> (server.id() & 0xff) == id)).skip(ordinal).findFirst().orElseThrow();
+        return LongStream.iterate(FIRST_FOLLOWING_ID, id -> id + 1)
+                .filter(id -> all.stream().noneMatch(server -> (server.id() & 0xff) == id))
+                .skip(ordinal)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** As {@link #parse} reads it. */

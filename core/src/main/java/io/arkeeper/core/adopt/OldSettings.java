@@ -10,12 +10,23 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 /** The settings of an old server, and what they mean for the new ensemble. */
 public final class OldSettings {
-    private static final Map<String, String> VALUES = new TreeMap<>(Map.of("tickTime", "tickTimeMs", "maxClientCnxns", "clientCnxns"));
+    private static final Map<String, String> VALUES =
+            new TreeMap<>(Map.of("tickTime", "tickTimeMs", "maxClientCnxns", "clientCnxns"));
 
     /** Keys that change what clients see, or how stored data are read. */
-    private static final List<String> KEPT = List.of("minSessionTimeout", "maxSessionTimeout", "DigestAuthenticationProvider.digestAlg", "emulate353TTLNodes", "enforceQuota", "localSessionsEnabled", "localSessionsUpgradingEnabled", "kerberos.removeHostFromPrincipal", "kerberos.removeRealmFromPrincipal");
+    private static final List<String> KEPT = List.of(
+            "minSessionTimeout",
+            "maxSessionTimeout",
+            "DigestAuthenticationProvider.digestAlg",
+            "emulate353TTLNodes",
+            "enforceQuota",
+            "localSessionsEnabled",
+            "localSessionsUpgradingEnabled",
+            "kerberos.removeHostFromPrincipal",
+            "kerberos.removeRealmFromPrincipal");
 
     private final Map<String, String> keys = new TreeMap<>();
 
@@ -39,15 +50,25 @@ public final class OldSettings {
      * @throws InvalidSetting where a number cannot be read
      */
     public String values() {
+        return valuesWith(Map.of());
+    }
+
+    /** The same with more values. */
+    public String valuesWith(Map<String, Integer> more) {
         StringJoiner yaml = new StringJoiner(", ", "{", "}\n");
+        more.forEach((value, number) -> yaml.add(value + ": " + number));
         VALUES.forEach((key, value) -> number(key).ifPresent(number -> yaml.add(value + ": " + number)));
         if (Stream.of("tickTime", "initLimit", "syncLimit").anyMatch(keys::containsKey)) {
             long sync = ticks("syncLimit", QuorumTimings.DEFAULT.syncTicks());
             yaml.add("syncTicks: " + sync);
             yaml.add("initTicks: " + Math.max(sync, ticks("initLimit", QuorumTimings.DEFAULT.initTicks())));
         }
-        number("jute.maxbuffer").filter(bytes -> bytes > Limits.DEFAULT.requestBytes()).ifPresent(bytes -> yaml.add("limits: {requestBytes: " + bytes + "}"));
-        List<String> kept = KEPT.stream().flatMap(key -> text(key).map(value -> key + ": '" + value.replace("'", "''") + "'").stream()).toList();
+        number("jute.maxbuffer")
+                .filter(bytes -> bytes > Limits.DEFAULT.requestBytes())
+                .ifPresent(bytes -> yaml.add("limits: {requestBytes: " + bytes + "}"));
+        List<String> kept = KEPT.stream()
+                .flatMap(key -> text(key).map(value -> key + ": '" + value.replace("'", "''") + "'").stream())
+                .toList();
         if (!kept.isEmpty()) {
             yaml.add("extraConfig: {" + String.join(", ", kept) + "}");
         }
@@ -72,7 +93,8 @@ public final class OldSettings {
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (isTrue("skipACL")) {
-            warnings.add("the old servers skip ACLs and the new members check them; correct the ACLs before clients move");
+            warnings.add(
+                    "the old servers skip ACLs and the new members check them; correct the ACLs before clients move");
         }
         if (keys.keySet().stream().anyMatch(key -> key.matches(".*super(Digest|User|Password).*"))) {
             warnings.add("the old superuser is a normal user at the new members; administrators use 'arkeeper zk'");

@@ -1,5 +1,10 @@
 package io.arkeeper.core.adopt;
 
+import io.arkeeper.core.adopt.SwitchStep.AwaitMembers;
+import io.arkeeper.core.adopt.SwitchStep.AwaitOld;
+import io.arkeeper.core.adopt.SwitchStep.Hold;
+import io.arkeeper.core.adopt.SwitchStep.Refuse;
+import io.arkeeper.core.adopt.SwitchStep.Switch;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.Coverage;
@@ -7,11 +12,7 @@ import io.arkeeper.core.report.OldEnsembleReport;
 import io.arkeeper.core.report.SwitchOrder;
 import java.util.List;
 import java.util.Optional;
-import io.arkeeper.core.adopt.SwitchStep.AwaitMembers;
-import io.arkeeper.core.adopt.SwitchStep.AwaitOld;
-import io.arkeeper.core.adopt.SwitchStep.Hold;
-import io.arkeeper.core.adopt.SwitchStep.Refuse;
-import io.arkeeper.core.adopt.SwitchStep.Switch;
+
 /**
  * Decides the next step of the switch from the members' reports alone, so an interrupted command continues anywhere.
  *
@@ -45,18 +46,26 @@ public record SwitchPlanner(OldEnd end, boolean acceptLoss) {
         List<String> following = state.in(AdoptionPhase.FOLLOWING);
         List<String> held = state.in(AdoptionPhase.HELD);
         if (state.isSwitched()) {
-            return following.isEmpty() ? new Switch(orders(state, AdoptionPhase.SWITCHED).getFirst(), held) : new Hold(following);
+            return following.isEmpty()
+                    ? new Switch(orders(state, AdoptionPhase.SWITCHED).getFirst(), held)
+                    : new Hold(following);
         }
         if (!hasEnded(state)) {
-            return state.views().findAny().isEmpty() ? new AwaitMembers("no member reports on the old servers") : new AwaitOld("old servers: " + state.old().states());
+            return state.views().findAny().isEmpty()
+                    ? new AwaitMembers("no member reports on the old servers")
+                    : new AwaitOld("old servers: " + state.old().states());
         }
         if (!state.unknown().isEmpty()) {
-            return new AwaitMembers("waiting for %s: any member may have the last write".formatted(String.join(", ", state.unknown())));
+            return new AwaitMembers(
+                    "waiting for %s: any member may have the last write".formatted(String.join(", ", state.unknown())));
         }
-        if (state.reports().values().stream().anyMatch(report -> report.disk().content().isEmpty())) {
+        if (state.reports().values().stream()
+                .anyMatch(report -> report.disk().content().isEmpty())) {
             return new AwaitMembers("a member checks its volume");
         }
-        return refusal(state).<SwitchStep>map(Refuse::new).orElseGet(() -> following.isEmpty() ? new Switch(order(state), held) : new Hold(following));
+        return refusal(state)
+                .<SwitchStep>map(Refuse::new)
+                .orElseGet(() -> following.isEmpty() ? new Switch(order(state), held) : new Hold(following));
     }
 
     private boolean hasEnded(AdoptionState state) {
@@ -67,33 +76,47 @@ public record SwitchPlanner(OldEnd end, boolean acceptLoss) {
         boolean noneRuns = state.views().noneMatch(OldEnsembleReport::anyRuns);
         return switch (end) {
             case ALL_STOPPED -> noneRuns && (acceptLoss || state.views().anyMatch(OldEnsembleReport::isStopped));
-            case MAJORITY_STOPPED -> state.views().noneMatch(OldEnsembleReport::hasLeader) && (best.lacksMajority() || (noneRuns && best.coverage() == Coverage.UNKNOWN));
+            case MAJORITY_STOPPED ->
+                state.views().noneMatch(OldEnsembleReport::hasLeader)
+                        && (best.lacksMajority() || (noneRuns && best.coverage() == Coverage.UNKNOWN));
         };
     }
 
     private Optional<String> refusal(AdoptionState state) {
         int voters = state.pods().size();
-        if (state.reports().values().stream().flatMap(report -> report.config().stream()).anyMatch(config -> config.voters().size() != voters)) {
+        if (state.reports().values().stream()
+                .flatMap(report -> report.config().stream())
+                .anyMatch(config -> config.voters().size() != voters)) {
             return Optional.of("the value servers has changed since the members began to follow; set it back, and scale"
-                + " after the switch");
+                    + " after the switch");
         }
-        if (state.reports().values().stream().filter(report -> report.disk().holdsData()).count() <= voters / 2) {
+        if (state.reports().values().stream()
+                        .filter(report -> report.disk().holdsData())
+                        .count()
+                <= voters / 2) {
             return Optional.of("most new members have no copy of the data; start the old servers again, then run this"
-                + " command again");
+                    + " command again");
         }
         if (state.old().coverage() == Coverage.UNKNOWN && !acceptLoss) {
-            return Optional.of("no member followed the old ensemble until it stopped, so its last writes may be missing;"
-                + " start the old servers again and run this command again, or add --accept-loss");
+            return Optional.of(
+                    "no member followed the old ensemble until it stopped, so its last writes may be missing;"
+                            + " start the old servers again and run this command again, or add --accept-loss");
         }
         return state.problem();
     }
 
     private static SwitchOrder order(AdoptionState state) {
         List<SwitchOrder> proposed = orders(state, AdoptionPhase.HELD);
-        return new SwitchOrder(proposed.stream().mapToLong(SwitchOrder::zxid).max().orElseThrow(), proposed.stream().mapToLong(SwitchOrder::epoch).max().orElseThrow() + EPOCH_DISTANCE, proposed.getFirst().ensemble(), state.old().coverage());
+        return new SwitchOrder(
+                proposed.stream().mapToLong(SwitchOrder::zxid).max().orElseThrow(),
+                proposed.stream().mapToLong(SwitchOrder::epoch).max().orElseThrow() + EPOCH_DISTANCE,
+                proposed.getFirst().ensemble(),
+                state.old().coverage());
     }
 
     private static List<SwitchOrder> orders(AdoptionState state, AdoptionPhase phase) {
-        return state.in(phase).stream().map(pod -> state.of(pod).flatMap(AdoptionReport::order).orElseThrow()).toList();
+        return state.in(phase).stream()
+                .map(pod -> state.of(pod).flatMap(AdoptionReport::order).orElseThrow())
+                .toList();
     }
 }

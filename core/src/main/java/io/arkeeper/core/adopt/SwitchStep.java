@@ -2,6 +2,7 @@ package io.arkeeper.core.adopt;
 
 import io.arkeeper.core.report.SwitchOrder;
 import java.util.List;
+
 /** What the command does next for the switch. */
 public sealed interface SwitchStep {
     /** The old ensemble has not ended. */

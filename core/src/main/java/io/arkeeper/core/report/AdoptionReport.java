@@ -2,6 +2,7 @@ package io.arkeeper.core.report;
 
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * {@code adoption} in the report of a member that takes over an old ensemble, or has done so.
  *
@@ -16,10 +17,21 @@ public record AdoptionReport(AdoptionPhase phase, OldEnsembleReport old, Optiona
     }
 
     static AdoptionReport from(FieldReader fields) {
-        return new AdoptionReport(fields.constant("phase", AdoptionPhase.class), fields.object("old").map(OldEnsembleReport::from).orElse(OldEnsembleReport.UNSEEN), fields.object("order").map(SwitchOrder::from));
+        return new AdoptionReport(
+                fields.constant("phase", AdoptionPhase.class),
+                fields.object("old").map(OldEnsembleReport::from).orElse(OldEnsembleReport.UNSEEN),
+                fields.object("order").map(SwitchOrder::from));
     }
 
     public Map<String, Object> toMap() {
-        return new FieldWriter().put("phase", phase.name()).putIfKnown("old", Optional.of(old).filter(seen -> !seen.servers().isEmpty()).map(OldEnsembleReport::toMap)).putIfKnown("order", order.map(SwitchOrder::toMap)).toMap();
+        return new FieldWriter()
+                .put("phase", phase.name())
+                .putIfKnown(
+                        "old",
+                        Optional.of(old)
+                                .filter(seen -> !seen.servers().isEmpty())
+                                .map(OldEnsembleReport::toMap))
+                .putIfKnown("order", order.map(SwitchOrder::toMap))
+                .toMap();
     }
 }

@@ -52,7 +52,8 @@ public record MemberReport(
         Optional<EnsembleConfig> config,
         VolumeReport disk,
         Optional<TlsReport> tls,
-        AuthReport auth) {
+        AuthReport auth,
+        Optional<AdoptionReport> adoption) {
 
     public static final String PATH = "/api/v1/member";
 
@@ -87,7 +88,8 @@ public record MemberReport(
                 config(map),
                 VolumeReport.from(fields.object("disk").orElse(FieldReader.EMPTY)),
                 fields.object("tls").map(TlsReport::from),
-                AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)));
+                AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)),
+                fields.object("adoption").map(AdoptionReport::from));
     }
 
     public Map<String, Object> toMap() {
@@ -125,7 +127,13 @@ public record MemberReport(
                 .put("disk", disk.toMap())
                 .putIfKnown("tls", tls.map(TlsReport::toMap))
                 .put("auth", auth.toMap())
+                .putIfKnown("adoption", adoption.map(AdoptionReport::toMap))
                 .toMap();
+    }
+
+    /** Whether it takes over an old ensemble and has not switched yet. */
+    public boolean isAdopting() {
+        return adoption.filter(AdoptionReport::isPending).isPresent();
     }
 
     /** E.g. {@code 0x100000000}. */

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * The old ensemble as one member sees it.
  *
@@ -17,8 +18,15 @@ import java.util.stream.Stream;
  * @param lagMillis how long the member's last marker took through the leader's queue of transactions
  * @param problem why the member cannot follow with the order that it has
  */
-public record OldEnsembleReport(Map<Long, OldState> servers, Set<Long> voters, Optional<Long> leader, Optional<Long> lagMillis, Coverage coverage, Optional<String> problem) {
-    public static final OldEnsembleReport UNSEEN = new OldEnsembleReport(Map.of(), Set.of(), Optional.empty(), Optional.empty(), Coverage.UNKNOWN, Optional.empty());
+public record OldEnsembleReport(
+        Map<Long, OldState> servers,
+        Set<Long> voters,
+        Optional<Long> leader,
+        Optional<Long> lagMillis,
+        Coverage coverage,
+        Optional<String> problem) {
+    public static final OldEnsembleReport UNSEEN = new OldEnsembleReport(
+            Map.of(), Set.of(), Optional.empty(), Optional.empty(), Coverage.UNKNOWN, Optional.empty());
 
     /** Whether so many voters have ended that the others cannot commit. */
     public boolean lacksMajority() {
@@ -28,7 +36,8 @@ public record OldEnsembleReport(Map<Long, OldState> servers, Set<Long> voters, O
     /** Whether it could acknowledge a write now. A server that cannot be seen may be in any state. */
     public boolean mayServe() {
         return isMajority(state -> !state.hasEnded() && state != OldState.LOOKING)
-            && Stream.of(OldState.LEADING, OldState.SILENT, OldState.UNREACHABLE).anyMatch(servers::containsValue);
+                && Stream.of(OldState.LEADING, OldState.SILENT, OldState.UNREACHABLE)
+                        .anyMatch(servers::containsValue);
     }
 
     /** Whether a server leads and enough others are there. */
@@ -46,25 +55,46 @@ public record OldEnsembleReport(Map<Long, OldState> servers, Set<Long> voters, O
     }
 
     private boolean isMajority(Predicate<OldState> counts) {
-        return voters.stream().map(id -> servers.getOrDefault(id, OldState.UNREACHABLE)).filter(counts).count() > voters.size() / 2;
+        return voters.stream()
+                        .map(id -> servers.getOrDefault(id, OldState.UNREACHABLE))
+                        .filter(counts)
+                        .count()
+                > voters.size() / 2;
     }
 
     /** For example {@code 1 stopped, 2 leading, 3 following}. */
     public String states() {
-        return new TreeMap<>(servers).entrySet().stream().map(server -> server.getKey() + " " + server.getValue().name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", "));
+        return new TreeMap<>(servers)
+                .entrySet().stream()
+                        .map(server ->
+                                server.getKey() + " " + server.getValue().name().toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining(", "));
     }
 
     static OldEnsembleReport from(FieldReader fields) {
         FieldReader states = fields.required("servers", FieldReader::object);
         return new OldEnsembleReport(
-            fields.parse("servers", "states by id", () -> states.asTexts().keySet().stream().collect(Collectors.toMap(Long::valueOf, id -> states.constant(id, OldState.class)))),
-            fields.parse("voters", "ids", () -> fields.texts("voters").stream().map(Long::valueOf).collect(Collectors.toSet())),
-            fields.number("leader"), fields.number("lagMillis"), fields.constant("coverage", Coverage.class), fields.text("problem"));
+                fields.parse("servers", "states by id", () -> states.asTexts().keySet().stream()
+                        .collect(Collectors.toMap(Long::valueOf, id -> states.constant(id, OldState.class)))),
+                fields.parse("voters", "ids", () -> fields.texts("voters").stream()
+                        .map(Long::valueOf)
+                        .collect(Collectors.toSet())),
+                fields.number("leader"),
+                fields.number("lagMillis"),
+                fields.constant("coverage", Coverage.class),
+                fields.text("problem"));
     }
 
     Map<String, Object> toMap() {
         FieldWriter states = new FieldWriter();
         new TreeMap<>(servers).forEach((id, state) -> states.put(id.toString(), state.name()));
-        return new FieldWriter().put("servers", states.toMap()).put("voters", voters.stream().sorted().toList()).putIfKnown("leader", leader).putIfKnown("lagMillis", lagMillis).put("coverage", coverage.name()).putIfKnown("problem", problem).toMap();
+        return new FieldWriter()
+                .put("servers", states.toMap())
+                .put("voters", voters.stream().sorted().toList())
+                .putIfKnown("leader", leader)
+                .putIfKnown("lagMillis", lagMillis)
+                .put("coverage", coverage.name())
+                .putIfKnown("problem", problem)
+                .toMap();
     }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.core.report;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.database.Zxid;
 import java.util.Map;
+
 /**
  * How the new ensemble begins after an adoption. All members get the same order.
  *
@@ -14,11 +15,19 @@ public record SwitchOrder(long zxid, long epoch, EnsembleId ensemble, Coverage c
     public static final String PATH = "/adopt/switch";
 
     public static SwitchOrder from(FieldReader fields) {
-        return new SwitchOrder(fields.required("zxid", FieldReader::zxid), fields.required("epoch", FieldReader::number),
-            new EnsembleId(fields.required("ensemble", FieldReader::text)), fields.constant("coverage", Coverage.class));
+        return new SwitchOrder(
+                fields.required("zxid", FieldReader::zxid),
+                fields.required("epoch", FieldReader::number),
+                new EnsembleId(fields.required("ensemble", FieldReader::text)),
+                fields.constant("coverage", Coverage.class));
     }
 
     public Map<String, Object> toMap() {
-        return new FieldWriter().put("zxid", Zxid.text(zxid)).put("epoch", epoch).put("ensemble", ensemble.value()).put("coverage", coverage.name()).toMap();
+        return new FieldWriter()
+                .put("zxid", Zxid.text(zxid))
+                .put("epoch", epoch)
+                .put("ensemble", ensemble.value())
+                .put("coverage", coverage.name())
+                .toMap();
     }
 }

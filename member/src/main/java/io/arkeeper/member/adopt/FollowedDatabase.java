@@ -2,6 +2,7 @@ package io.arkeeper.member.adopt;
 
 import io.arkeeper.core.report.SwitchOrder;
 import java.io.IOException;
+
 /** The database of a member that follows an old ensemble. It is used only while the member has no link to a leader. */
 public interface FollowedDatabase {
     /** The last transaction on the volume; -1 where there is none. */

@@ -6,22 +6,23 @@ import java.net.Socket;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** One connection to the old leader's quorum port. */
 public final class LeaderLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLink.class);
 
     private final OldServer leader;
     private final long ownId;
-    private final boolean takesProposals;
+    private final OldVote vote;
     private final OldConnector connector;
     private final Runnable markerReturned;
     private final Socket socket = new Socket();
     private volatile Optional<Runnable> sendMarker = Optional.empty();
 
-    LeaderLink(OldServer leader, long ownId, boolean takesProposals, OldConnector connector, Runnable markerReturned) {
+    LeaderLink(OldServer leader, long ownId, OldVote vote, OldConnector connector, Runnable markerReturned) {
         this.leader = leader;
         this.ownId = ownId;
-        this.takesProposals = takesProposals;
+        this.vote = vote;
         this.connector = connector;
         this.markerReturned = markerReturned;
     }
@@ -35,12 +36,13 @@ public final class LeaderLink implements AutoCloseable {
         return ownId;
     }
 
-    /**
-     * Whether the member is a follower without a vote, which gets each transaction before it is acknowledged. Otherwise
-     * it is an observer, which gets it afterwards: ZooKeeper 3.4 would count any follower towards its quorum.
-     */
-    public boolean takesProposals() {
-        return takesProposals;
+    public boolean isVersion34() {
+        return vote.voters().isEmpty();
+    }
+
+    /** The id that the member tells the leader. It adds nothing to a quorum. */
+    public long registeredId() {
+        return isVersion34() ? vote.leader() : ownId;
     }
 
     public Socket open() throws IOException {

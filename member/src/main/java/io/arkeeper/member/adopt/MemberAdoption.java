@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * A member's phase in an adoption. Orders of the command change it, and the server's thread asks what to do. Each phase
  * is on the volume before it is reported, and each order can be repeated.
@@ -41,20 +42,27 @@ public final class MemberAdoption implements AutoCloseable {
     private boolean closed;
 
     /** @param onSwitch is told the new ensemble's id before the member takes part in its first election */
-    public MemberAdoption(MemberIdentity self, MemberDisk disk, AdoptionNote note, RandomGenerator random, Consumer<EnsembleId> onSwitch) {
+    public MemberAdoption(
+            MemberIdentity self,
+            MemberDisk disk,
+            AdoptionNote note,
+            RandomGenerator random,
+            Consumer<EnsembleId> onSwitch) {
         this.self = self;
         this.disk = disk;
         this.note = note;
         this.random = random;
         this.onSwitch = onSwitch;
-        boolean sawEnd = note.order().filter(held -> held.coverage() != Coverage.UNKNOWN).isPresent();
+        boolean sawEnd =
+                note.order().filter(held -> held.coverage() != Coverage.UNKNOWN).isPresent();
         replaceWatch(note.follow().map(order -> new OldEnsembleWatch(order, self.ordinal(), sawEnd)));
     }
 
     /** Never waits for the server. */
     public AdoptionReport report() {
         AdoptionNote now = note;
-        return new AdoptionReport(now.phase(), watch.map(OldEnsembleWatch::report).orElse(OldEnsembleReport.UNSEEN), now.order());
+        return new AdoptionReport(
+                now.phase(), watch.map(OldEnsembleWatch::report).orElse(OldEnsembleReport.UNSEEN), now.order());
     }
 
     public AdoptionPhase phase() {
@@ -69,10 +77,15 @@ public final class MemberAdoption implements AutoCloseable {
     public synchronized Verdict follow(FollowOrder given) {
         FollowOrder order = note.follow().map(given::after).orElse(given);
         boolean isNew = !note.follow().equals(Optional.of(order));
-        if (disk.survey().hasDatabase() && note.follow().filter(earlier -> !earlier.sharesServerWith(order)).isPresent()) {
-            throw new InvalidSetting("it has the data of the old servers %s; name these, or begin again after --abort".formatted(note.follow().get().servers().text()));
+        if (disk.survey().hasDatabase()
+                && note.follow()
+                        .filter(earlier -> !earlier.servers().sharesServerWith(order.servers()))
+                        .isPresent()) {
+            throw new InvalidSetting("it has the data of the old servers %s; name these, or begin again after --abort"
+                    .formatted(note.follow().get().servers().text()));
         }
-        Optional<OldEnsembleWatch> next = isNew ? Optional.of(new OldEnsembleWatch(order, self.ordinal(), false)) : watch;
+        Optional<OldEnsembleWatch> next =
+                isNew ? Optional.of(new OldEnsembleWatch(order, self.ordinal(), false)) : watch;
         if (isNew && !disconnect()) {
             return Verdict.no("it still writes what the old leader has sent");
         }
@@ -92,7 +105,11 @@ public final class MemberAdoption implements AutoCloseable {
             return Verdict.no("it loads or writes its database");
         }
         if (phase() == AdoptionPhase.FOLLOWING) {
-            SwitchOrder own = new SwitchOrder(database.get().lastZxid(), database.get().lastEpoch(), EnsembleId.random(random), report().old().coverage());
+            SwitchOrder own = new SwitchOrder(
+                    database.get().lastZxid(),
+                    database.get().lastEpoch(),
+                    EnsembleId.random(random),
+                    report().old().coverage());
             enter(new AdoptionNote(AdoptionPhase.HELD, note.follow(), Optional.of(own)));
         }
         return Verdict.yes("follows no more");
@@ -116,7 +133,10 @@ public final class MemberAdoption implements AutoCloseable {
     private void enter(AdoptionNote next) {
         next.write(disk.paths());
         note = next;
-        LOG.info("adoption: {}{}", next.phase(), next.order().map(order -> " at " + Zxid.text(order.zxid())).orElse(""));
+        LOG.info(
+                "adoption: {}{}",
+                next.phase(),
+                next.order().map(order -> " at " + Zxid.text(order.zxid())).orElse(""));
         notifyAll();
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Optional;
+
 /** Connects to old servers in the way that they expect of each other. */
 final class OldConnector {
     private static final int CONNECT_MILLIS = 1000; // as between members: the address may be a deleted pod's
@@ -20,7 +21,9 @@ final class OldConnector {
     }
 
     void connect(Socket socket, OldServer server, int port) throws IOException {
-        socket.connect(new InetSocketAddress(order.addresses().getOrDefault(server.host(), server.host()), port), CONNECT_MILLIS);
+        socket.connect(
+                new InetSocketAddress(order.addresses().getOrDefault(server.host(), server.host()), port),
+                CONNECT_MILLIS);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(ANSWER_MILLIS);
     }

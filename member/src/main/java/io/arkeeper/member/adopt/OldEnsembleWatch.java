@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** What a member knows of the old ensemble: the state of each server, its link to the leader, and its coverage. */
 final class OldEnsembleWatch implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(20);
     private static final Duration BETWEEN_MARKERS = Duration.ofMillis(250);
+    private static final int MOST_FAILED_LINKS = 30; // in a row, with growing pauses: ten seconds
 
     private final OldServers listed;
     private final long ownId;
@@ -29,6 +31,8 @@ final class OldEnsembleWatch implements AutoCloseable {
     private Optional<LeaderLink> link = Optional.empty();
     private CoverageClock.Marker marker = clock.marker();
     private boolean markerIsOut;
+    private int failedLinks;
+    private long nextLinkAt = System.nanoTime();
     private Optional<Long> lagMillis = Optional.empty();
 
     /** @param sawEnd whether the member followed the old ensemble until its end before this process started */
@@ -37,7 +41,10 @@ final class OldEnsembleWatch implements AutoCloseable {
         ownId = listed.followingId(ordinal);
         connector = new OldConnector(order);
         voters = listed.voters().stream().map(OldServer::id).collect(Collectors.toSet());
-        servers = listed.all().stream().map(server -> new OldServerWatch(server, connector, ownId, sawEnd ? OldState.CLOSED : OldState.UNREACHABLE)).toList();
+        servers = listed.all().stream()
+                .map(server ->
+                        new OldServerWatch(server, connector, ownId, sawEnd ? OldState.CLOSED : OldState.UNREACHABLE))
+                .toList();
         if (sawEnd) {
             clock.returned(marker);
         }
@@ -66,50 +73,92 @@ final class OldEnsembleWatch implements AutoCloseable {
 
     private synchronized void markerReturned() {
         clock.returned(marker);
+        failedLinks = 0;
         markerIsOut = false;
         lagMillis = Optional.of(markerAge().toMillis());
     }
 
     /** A link that is not open yet; empty while there is no leader to follow. */
     synchronized Optional<LeaderLink> newLink() {
-        link = leader().filter(_ -> report().problem().isEmpty()).map(leader -> new LeaderLink(leader.server(), ownId, leader.vote().flatMap(OldVote::voters).isPresent(), connector, this::markerReturned));
+        boolean due = System.nanoTime() - nextLinkAt >= 0;
+        link = leader().filter(_ -> due && report().voters().stream().allMatch(listed::has))
+                .flatMap(leader -> leader.vote()
+                        .filter(vote -> vote.state() == OldState.LEADING)
+                        .map(vote -> new LeaderLink(leader.server(), ownId, vote, connector, this::markerReturned)));
         return link;
     }
 
     synchronized void linkEnded() {
+        if (link.filter(ended -> ended.markerSender().isEmpty()).isPresent()) {
+            failedLinks = Math.min(failedLinks + 1, MOST_FAILED_LINKS);
+            nextLinkAt = System.nanoTime() + LOOK.toNanos() * failedLinks;
+        }
         link = Optional.empty();
         markerIsOut = false;
         lagMillis = Optional.empty();
     }
 
     private Optional<OldServerWatch> leader() {
-        return servers.stream().filter(server -> server.state() == OldState.LEADING).findFirst();
+        return servers.stream()
+                .filter(server -> server.state() == OldState.LEADING)
+                .findFirst();
     }
 
     synchronized OldEnsembleReport report() {
         voters = leader().flatMap(OldServerWatch::vote).flatMap(OldVote::voters).orElse(voters);
-        Map<Long, OldState> states = servers.stream().collect(Collectors.toMap(watch -> watch.server().id(), OldServerWatch::state));
+        Map<Long, OldState> states = servers.stream()
+                .collect(Collectors.toMap(watch -> watch.server().id(), OldServerWatch::state));
         clock.advance(System.nanoTime(), report(states));
         return report(states);
     }
 
     private OldEnsembleReport report(Map<Long, OldState> states) {
-        return new OldEnsembleReport(states, voters, link.map(open -> open.leader().id()), lagMillis, clock.coverage(), unlisted().or(this::rejection));
+        return new OldEnsembleReport(
+                states,
+                voters,
+                link.map(open -> open.leader().id()),
+                lagMillis,
+                clock.coverage(),
+                unlisted().or(this::rejection).or(this::linkFailure));
     }
 
     /** A voter that is not watched could keep the old ensemble serving after the switch. */
     private Optional<String> unlisted() {
-        Stream<Long> followed = servers.stream().flatMap(server -> server.vote().stream()).filter(vote -> vote.state() == OldState.FOLLOWING).map(OldVote::leader);
-        List<Long> missing = Stream.concat(voters.stream(), followed).filter(id -> !listed.has(id)).distinct().sorted().toList();
-        return missing.isEmpty() ? Optional.empty() : Optional.of("the old ensemble also has the voters %s; list all its servers, also those that are down".formatted(missing));
+        Stream<Long> followed = servers.stream()
+                .flatMap(server -> server.vote().stream())
+                .filter(vote -> vote.state() == OldState.FOLLOWING)
+                .map(OldVote::leader);
+        List<Long> missing = Stream.concat(voters.stream(), followed)
+                .filter(id -> !listed.has(id))
+                .distinct()
+                .sorted()
+                .toList();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the old ensemble also has the voters %s; list all its servers, also those that are down"
+                        .formatted(missing));
+    }
+
+    private Optional<String> linkFailure() {
+        return leader().filter(_ -> failedLinks == MOST_FAILED_LINKS)
+                .map(leader -> "old server %s leads and sends no data; check its quorum port, and see its log"
+                        .formatted(leader.server().line()));
     }
 
     private Optional<String> rejection() {
-        if (servers.stream().anyMatch(server -> server.vote().isPresent() || (server.state().runs() && server.rejection().isEmpty()))) {
+        if (servers.stream()
+                .anyMatch(server -> server.vote().isPresent()
+                        || (server.state().runs() && server.rejection().isEmpty()))) {
             return Optional.empty();
         }
-        return servers.stream().flatMap(watch -> watch.rejection().map(why -> ("old server %s rejects the member (%s); check that the last port is the"
-            + " election port, and the settings for TLS and SASL between the old servers").formatted(watch.server().line(), why)).stream()).findFirst();
+        return servers.stream()
+                .flatMap(watch -> watch
+                        .rejection()
+                        .map(why -> ("old server %s rejects the member (%s); check that the last port is the"
+                                        + " election port, and the settings for TLS and SASL between the old servers")
+                                .formatted(watch.server().line(), why))
+                        .stream())
+                .findFirst();
     }
 
     @Override

@@ -6,10 +6,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
-import javax.security.sasl.SaslException;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
+import javax.security.sasl.SaslException;
 import org.apache.zookeeper.SaslClientCallbackHandler;
+
 /**
  * Logs in at an old server. ZooKeeper's {@code SaslQuorumAuthLearner} takes the login and {@code fips-mode} from the
  * process, where they are the new ensemble's. The constants are those of its {@code QuorumAuth}.
@@ -23,7 +24,13 @@ final class OldLogin {
     private OldLogin() {}
 
     static void perform(OldCredentials.Login login, Socket socket) throws IOException {
-        SaslClient client = Sasl.createSaslClient(new String[] {"DIGEST-MD5"}, login.user(), "zookeeper-quorum", "zk-quorum-sasl-md5", null, new SaslClientCallbackHandler(login.password(), "QuorumLearner"));
+        SaslClient client = Sasl.createSaslClient(
+                new String[] {"DIGEST-MD5"},
+                login.user(),
+                "zookeeper-quorum",
+                "zk-quorum-sasl-md5",
+                null,
+                new SaslClientCallbackHandler(login.password(), "QuorumLearner"));
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         DataInputStream in = new DataInputStream(socket.getInputStream());
         try {

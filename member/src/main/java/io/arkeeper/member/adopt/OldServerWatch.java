@@ -13,9 +13,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+
 /** Keeps a connection to an old server's election port, which tells its state and closes when its process ends. */
 final class OldServerWatch implements AutoCloseable {
     private static final Duration ASK = Duration.ofMillis(100);
+    private static final Duration ASK_IN_ELECTION = Duration.ofMillis(20); // to reach the next leader before clients
     private static final Duration RECONNECT = Duration.ofMillis(50);
     private static final Duration RECONNECT_SLOWLY = Duration.ofSeconds(1); // it logs each connection that it rejects
     private static final int REJECTIONS = 4; // a process that starts or ends causes fewer
@@ -35,7 +37,8 @@ final class OldServerWatch implements AutoCloseable {
         this.connector = connector;
         this.ownId = followingId > server.id() ? followingId : server.id() + followingId; // it closes lower ones
         this.state = first;
-        this.loop = new Loop("old-server-" + server.id(), () -> rejection.isEmpty() ? RECONNECT : RECONNECT_SLOWLY, this::watch);
+        this.loop = new Loop(
+                "old-server-" + server.id(), () -> rejection.isEmpty() ? RECONNECT : RECONNECT_SLOWLY, this::watch);
     }
 
     void start() {
@@ -48,7 +51,10 @@ final class OldServerWatch implements AutoCloseable {
             connector.connect(socket, server, server.electionPort());
             connected = true;
             state = OldState.SILENT;
-            ask(connector.authenticate(socket, server, ByteBuffer.allocate(Long.BYTES).putLong(ownId).array()));
+            ask(connector.authenticate(
+                    socket,
+                    server,
+                    ByteBuffer.allocate(Long.BYTES).putLong(ownId).array()));
         } catch (IOException e) {
             if (connected) {
                 disconnected(e);
@@ -71,9 +77,9 @@ final class OldServerWatch implements AutoCloseable {
     }
 
     /** Pauses by reading, so that the end of the connection is seen at once. */
-    private static boolean hasMore(Socket socket, DataInputStream in) throws IOException {
+    private boolean hasMore(Socket socket, DataInputStream in) throws IOException {
         int timeout = socket.getSoTimeout();
-        socket.setSoTimeout(Math.toIntExact(ASK.toMillis()));
+        socket.setSoTimeout(Math.toIntExact((state == OldState.LOOKING ? ASK_IN_ELECTION : ASK).toMillis()));
         try {
             in.mark(1);
             in.readByte();

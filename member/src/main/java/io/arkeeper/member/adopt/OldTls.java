@@ -1,5 +1,7 @@
 package io.arkeeper.member.adopt;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.adopt.OldCredentials;
 import java.io.ByteArrayInputStream;
@@ -16,8 +18,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import org.apache.zookeeper.util.PemReader;
+
 /** TLS with the old ensemble's own key store and trust store. */
 final class OldTls {
     private final SSLContext context;
@@ -34,12 +36,14 @@ final class OldTls {
             context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new InvalidSetting("the old key store or trust store cannot be read (" + e.getMessage()
-                + "); expected JKS, PKCS12 or PEM and its password in ssl.quorum.keyStore and ssl.quorum.trustStore");
+            throw new InvalidSetting(
+                    "the old key store or trust store cannot be read (" + e.getMessage()
+                            + "); expected JKS, PKCS12 or PEM and its password in ssl.quorum.keyStore and ssl.quorum.trustStore");
         }
     }
 
-    private static KeyStore load(OldCredentials.Store store, boolean withKey) throws GeneralSecurityException, IOException {
+    private static KeyStore load(OldCredentials.Store store, boolean withKey)
+            throws GeneralSecurityException, IOException {
         byte[] bytes = Base64.getDecoder().decode(store.base64());
         String text = new String(bytes, UTF_8);
         Optional<String> password = Optional.of(store.password()).filter(given -> !given.isEmpty());
@@ -51,7 +55,11 @@ final class OldTls {
         loaded.load(null, null);
         List<X509Certificate> certificates = PemReader.readCertificateChain(text);
         if (withKey) {
-            loaded.setKeyEntry("key", PemReader.loadPrivateKey(text, password), store.password().toCharArray(), certificates.toArray(X509Certificate[]::new));
+            loaded.setKeyEntry(
+                    "key",
+                    PemReader.loadPrivateKey(text, password),
+                    store.password().toCharArray(),
+                    certificates.toArray(X509Certificate[]::new));
         } else {
             for (X509Certificate certificate : certificates) {
                 loaded.setCertificateEntry("ca-" + loaded.size(), certificate);
@@ -61,7 +69,8 @@ final class OldTls {
     }
 
     Socket handshake(Socket connected, String host) throws IOException {
-        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(connected, host, connected.getPort(), true);
+        SSLSocket socket =
+                (SSLSocket) context.getSocketFactory().createSocket(connected, host, connected.getPort(), true);
         if (checksNames) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");

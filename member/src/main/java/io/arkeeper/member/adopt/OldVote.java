@@ -1,5 +1,7 @@
 package io.arkeeper.member.adopt;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.core.report.OldState;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -9,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * An old server's answer on its election port. A server answers each notification of a peer that has no vote, and is
  * not affected by it.
@@ -18,7 +20,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * @param voters of its configuration; empty for ZooKeeper 3.4, which does not send one
  */
 record OldVote(OldState state, long leader, Optional<Set<Long>> voters) {
-    private static final List<OldState> STATES = List.of(OldState.LOOKING, OldState.FOLLOWING, OldState.LEADING, OldState.OBSERVING); // by their numbers
+    private static final List<OldState> STATES =
+            List.of(OldState.LOOKING, OldState.FOLLOWING, OldState.LEADING, OldState.OBSERVING); // by their numbers
     private static final Pattern VOTER = Pattern.compile("(?m)^server\\.(\\d{1,18})=.*:participant");
     private static final int SHORTEST = 28; // bytes, as in FastLeaderElection
     private static final int LONGEST = 512 * 1024;
@@ -30,7 +33,14 @@ record OldVote(OldState state, long leader, Optional<Set<Long>> voters) {
     static byte[] question() {
         byte[] config = "server.1=127.0.0.1:1:2:participant\nversion=0".getBytes(UTF_8);
         int length = CONFIG_AT + config.length;
-        return ByteBuffer.allocate(Integer.BYTES + length).putInt(length).putInt(STATES.indexOf(OldState.OBSERVING)).position(Integer.BYTES + VERSION_AT).putInt(WITH_CONFIG).putInt(config.length).put(config).array();
+        return ByteBuffer.allocate(Integer.BYTES + length)
+                .putInt(length)
+                .putInt(STATES.indexOf(OldState.OBSERVING))
+                .position(Integer.BYTES + VERSION_AT)
+                .putInt(WITH_CONFIG)
+                .putInt(config.length)
+                .put(config)
+                .array();
     }
 
     static OldVote read(DataInputStream in) throws IOException {
@@ -45,10 +55,18 @@ record OldVote(OldState state, long leader, Optional<Set<Long>> voters) {
         if (state < 0 || state >= STATES.size()) {
             throw new IOException("its answer is not a vote");
         }
-        return new OldVote(STATES.get(state), message.getLong(), length > CONFIG_AT ? Optional.of(voters(new String(bytes, CONFIG_AT, length - CONFIG_AT, UTF_8))) : Optional.empty());
+        return new OldVote(
+                STATES.get(state),
+                message.getLong(),
+                length > CONFIG_AT
+                        ? Optional.of(voters(new String(bytes, CONFIG_AT, length - CONFIG_AT, UTF_8)))
+                        : Optional.empty());
     }
 
     private static Set<Long> voters(String config) {
-        return VOTER.matcher(config).results().map(line -> Long.valueOf(line.group(1))).collect(Collectors.toSet());
+        return VOTER.matcher(config)
+                .results()
+                .map(line -> Long.valueOf(line.group(1)))
+                .collect(Collectors.toSet());
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.DeleteContainerRequest;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.MarshallingErrorException;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -62,12 +63,17 @@ public final class ReadableRequests {
             return request;
         }
         senderOf(request).ifPresent(blocked::malformed);
+        return answeredWith(new MarshallingErrorException(), request);
+    }
+
+    /** A request that changes nothing and gets this error in the turn of the given one. */
+    static Request answeredWith(KeeperException error, Request request) {
         Request answered =
                 new Request(request.cnxn, request.sessionId, request.cxid, OpCode.exists, null, request.authInfo);
         answered.setOwner(request.getOwner());
         answered.setLargeRequestSize(request.getLargeRequestSize());
         answered.setIsThrottled(request.isThrottled());
-        answered.setException(new MarshallingErrorException());
+        answered.setException(error);
         return answered;
     }
 

@@ -2,13 +2,18 @@ package io.arkeeper.member.disk;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.report.AdoptionPhase;
+import io.arkeeper.core.report.FieldReader;
+import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.SwitchOrder;
+import io.arkeeper.core.report.UnreadableReport;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
+
 /**
  * {@code adoption.json}: how far the member has come with taking over an old ensemble.
  *
@@ -24,7 +29,11 @@ public record AdoptionNote(AdoptionPhase phase, Optional<FollowOrder> follow, Op
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(from(new FieldReader(JSON.std.mapFrom(text.get()))));
         } catch (IOException | UnreadableReport | InvalidSetting e) {
-            throw new MemberFailure(MemberExit.FOREIGN_DISK, "%s is damaged or not of format %d; restore the file or empty the volume".formatted(paths.adoption(), FORMAT), e);
+            throw new MemberFailure(
+                    MemberExit.FOREIGN_DISK,
+                    "%s is damaged or not of format %d; restore the file or empty the volume"
+                            .formatted(paths.adoption(), FORMAT),
+                    e);
         }
     }
 
@@ -32,11 +41,23 @@ public record AdoptionNote(AdoptionPhase phase, Optional<FollowOrder> follow, Op
         if (fields.required("format", FieldReader::number) != FORMAT) {
             throw new IOException("another format");
         }
-        return new AdoptionNote(fields.constant("phase", AdoptionPhase.class), fields.object("follow").map(FollowOrder::from), fields.object("order").map(SwitchOrder::from));
+        return new AdoptionNote(
+                fields.constant("phase", AdoptionPhase.class),
+                fields.object("follow").map(FollowOrder::from),
+                fields.object("order").map(SwitchOrder::from));
     }
 
     public void write(DiskPaths paths) {
-        FieldWriter fields = new FieldWriter().put("format", FORMAT).put("phase", phase.name()).putIfKnown("follow", follow.map(FollowOrder::toMap)).putIfKnown("order", order.map(SwitchOrder::toMap));
-        DiskFailures.writing(paths.root(), () -> VolumeFiles.replace(paths.adoption(), JSON.std.asString(fields.toMap()) + "\n", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+        FieldWriter fields = new FieldWriter()
+                .put("format", FORMAT)
+                .put("phase", phase.name())
+                .putIfKnown("follow", follow.map(FollowOrder::toMap))
+                .putIfKnown("order", order.map(SwitchOrder::toMap));
+        DiskFailures.writing(
+                paths.root(),
+                () -> VolumeFiles.replace(
+                        paths.adoption(),
+                        JSON.std.asString(fields.toMap()) + "\n",
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
  *   conf/zoo.cfg, conf/zoo.cfg.dynamic.VERSION                            written here, rewritten by ZooKeeper
  *   member.json, member.lock                                              the volume's owner, and that it is in use
  *   recovery.json                                                         what to do at the next start
+ *   adoption.json                                                         how far it has taken over an old ensemble
  * </pre>
  *
  * @param root of the volume
@@ -71,6 +72,10 @@ public record DiskPaths(Path root, Optional<Path> txnLog) {
         return dataDir().resolve("myid");
     }
 
+    Path currentEpoch() {
+        return snapshots().resolve("currentEpoch");
+    }
+
     Path acceptedEpoch() {
         return snapshots().resolve("acceptedEpoch");
     }
@@ -94,6 +99,10 @@ public record DiskPaths(Path root, Optional<Path> txnLog) {
 
     Path order() {
         return root.resolve("recovery.json");
+    }
+
+    Path adoption() {
+        return root.resolve("adoption.json");
     }
 
     Path lock() {

@@ -89,7 +89,16 @@ public final class DiskSurvey {
 
     /** The latest epoch this member agreed to; -1 where there was none. */
     long acceptedEpoch() {
-        return VolumeFiles.read(paths.acceptedEpoch())
+        return epoch(paths.acceptedEpoch());
+    }
+
+    /** Whether the process ended while it wrote the first snapshot that a leader had sent. */
+    public boolean hasIncompleteCopy() {
+        return !snapshots().isEmpty() && logs().isEmpty() && epoch(paths.currentEpoch()) <= 0;
+    }
+
+    private static long epoch(Path file) {
+        return VolumeFiles.read(file)
                 .map(String::strip)
                 .filter(text -> text.matches("-?\\d{1,18}"))
                 .map(Long::parseLong)

@@ -12,8 +12,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Small files that must survive a power cut. */
@@ -22,10 +24,12 @@ final class VolumeFiles {
     private VolumeFiles() {}
 
     /** Replaces a file so that after a power cut either the old or the new text is there, never half of one. */
-    static void replace(Path file, String text) throws IOException {
+    static void replace(Path file, String text, FileAttribute<?>... attributes) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try (FileChannel channel = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+                temporary,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
+                attributes)) {
             channel.write(ByteBuffer.wrap(text.getBytes(UTF_8)));
             channel.force(true);
         }

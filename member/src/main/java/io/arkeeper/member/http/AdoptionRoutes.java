@@ -5,12 +5,15 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.report.AdoptionReport;
+import io.arkeeper.core.report.FieldReader;
 import io.arkeeper.core.report.SwitchOrder;
+import io.arkeeper.core.report.UnreadableReport;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.lifecycle.Member;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+
 /** The orders of {@code arkeeper adopt}: 200 once carried out, 409 where not now, 400 where never. */
 final class AdoptionRoutes {
     private AdoptionRoutes() {}
@@ -21,9 +24,9 @@ final class AdoptionRoutes {
 
     static void addTo(Routes control, Member member) {
         control.on("POST", FollowOrder.PATH, handler(member, (to, body) -> to.follow(FollowOrder.from(body))))
-            .longestBody(FollowOrder.PATH, FollowOrder.LONGEST)
-            .on("POST", AdoptionReport.HOLD_PATH, handler(member, (to, _) -> to.hold()))
-            .on("POST", SwitchOrder.PATH, handler(member, (to, body) -> to.switchOver(SwitchOrder.from(body))));
+                .longestBody(FollowOrder.PATH, FollowOrder.LONGEST)
+                .on("POST", AdoptionReport.HOLD_PATH, handler(member, (to, _) -> to.hold()))
+                .on("POST", SwitchOrder.PATH, handler(member, (to, body) -> to.switchOver(SwitchOrder.from(body))));
     }
 
     private static Routes.Handler handler(Member member, Order order) {

@@ -64,6 +64,7 @@ import java.util.stream.Stream;
  *   where data could be lost. The body is empty, or the pod from which the ensemble is formed again</td></tr>
  *   <tr><td>POST /recover</td><td>202 and a restart as the only voter, after its data was copied; 409 where any member
  *   serves or the volume is not as the body says</td></tr>
+ *   <tr><td>POST /adopt/…</td><td>see {@link AdoptionRoutes}</td></tr>
  * </table>
  */
 public final class MemberHttp implements AutoCloseable {
@@ -138,6 +139,7 @@ public final class MemberHttp implements AutoCloseable {
         control.on("POST", "/write", body -> written(member))
                 .on("POST", "/superuser", body -> ticket(member.superusers(), body));
         control.on("GET", MEMBER, self).on("GET", ENSEMBLE, all);
+        AdoptionRoutes.addTo(control, member);
         Repair repair = new Repair(member);
         control.on("GET", "/disk", body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
                 .on("POST", "/resync", body -> ordered(repair.resync(body), stop))

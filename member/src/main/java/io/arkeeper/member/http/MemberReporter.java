@@ -13,6 +13,7 @@ import io.arkeeper.core.report.TlsReport;
 import io.arkeeper.core.report.VolumeReport;
 import io.arkeeper.core.tls.TlsMaterial;
 import io.arkeeper.member.Versions;
+import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.lifecycle.Health;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.lifecycle.MemberAuth;
@@ -78,7 +79,8 @@ final class MemberReporter {
                 status.config(),
                 volume(status),
                 member.tls().map(MemberReporter::tls),
-                auth(member.auth()));
+                auth(member.auth()),
+                member.adoption().map(MemberAdoption::report));
     }
 
     private VolumeReport volume(MemberStatus status) {

@@ -36,7 +36,7 @@ final class Routes implements HttpHandler, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
 
-    private static final int LONGEST_BODY = 1024; // bytes; the longest valid one is a log level
+    private static final int LONGEST_BODY = 1024; // bytes, unless the path has its own limit
 
     /** Answers a request; the argument is its body as text. */
     interface Handler {
@@ -57,6 +57,7 @@ final class Routes implements HttpHandler, AutoCloseable {
     private static final ScopedValue<Reading> READING = ScopedValue.newInstance();
 
     private final Map<String, Map<String, QueryHandler>> handlers = new TreeMap<>();
+    private final Map<String, Integer> longestBodies = new TreeMap<>();
     private final String portName;
     private final InetSocketAddress address;
     private final Optional<Encryption> tls;
@@ -93,6 +94,11 @@ final class Routes implements HttpHandler, AutoCloseable {
 
     Routes onQuery(String method, String path, QueryHandler handler) {
         handlers.computeIfAbsent(path, missing -> new TreeMap<>()).put(method, handler);
+        return this;
+    }
+
+    Routes longestBody(String path, int bytes) {
+        longestBodies.put(path, bytes);
         return this;
     }
 
@@ -200,9 +206,10 @@ final class Routes implements HttpHandler, AutoCloseable {
             exchange.getResponseHeaders().set("Allow", allowed);
             return HttpAnswer.text(405, "%s is not for %s; use %s".formatted(path, method, allowed));
         }
-        byte[] body = exchange.getRequestBody().readNBytes(LONGEST_BODY + 1);
-        if (body.length > LONGEST_BODY) {
-            return HttpAnswer.text(413, "the body is longer than %d bytes".formatted(LONGEST_BODY));
+        int longest = longestBodies.getOrDefault(path, LONGEST_BODY);
+        byte[] body = exchange.getRequestBody().readNBytes(longest + 1);
+        if (body.length > longest) {
+            return HttpAnswer.text(413, "the body is longer than %d bytes".formatted(longest));
         }
         try {
             String query = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "");

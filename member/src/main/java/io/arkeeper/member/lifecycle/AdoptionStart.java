@@ -13,13 +13,17 @@ import io.arkeeper.core.report.OldEnsembleReport;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.AdoptionNote;
+import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.peers.PeerQuestions;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+
 /** Finds out at a member's start whether it takes part in an adoption, and says what it does there. */
 final class AdoptionStart {
     private static final String REQUEST = "adopt"; // a key of the ConfigMap, there while the chart's value is true
@@ -33,7 +37,13 @@ final class AdoptionStart {
     private final RandomGenerator random;
     private volatile Optional<MemberAdoption> adoption = Optional.empty();
 
-    AdoptionStart(MemberSettings settings, CurrentStatus status, StopRequest stop, Supplier<Topology> topology, PeerQuestions questions, RandomGenerator random) {
+    AdoptionStart(
+            MemberSettings settings,
+            CurrentStatus status,
+            StopRequest stop,
+            Supplier<Topology> topology,
+            PeerQuestions questions,
+            RandomGenerator random) {
         this.settings = settings;
         this.status = status;
         this.stop = stop;
@@ -52,18 +62,27 @@ final class AdoptionStart {
     }
 
     private MemberAdoption open(MemberDisk disk, AdoptionNote note) {
-        return new MemberAdoption(settings.identity(), disk, note, random, id -> status.update(now -> now.belongingTo(id)));
+        return new MemberAdoption(
+                settings.identity(), disk, note, random, id -> status.update(now -> now.belongingTo(id)));
     }
 
     /** The configuration to start with while it follows; empty where the member starts like any other. */
     Optional<EnsembleConfig> configuration(MemberDisk disk, DiskFinding found) {
-        if (adoption.isEmpty() && found.content() == DiskContent.EMPTY && !settings.identity().isObserver() && Files.exists(settings.config().resolve(REQUEST))) {
+        if (adoption.isEmpty()
+                && found.content() == DiskContent.EMPTY
+                && !settings.identity().isObserver()
+                && Files.exists(settings.config().resolve(REQUEST))) {
             awaitOrder(open(disk, new AdoptionNote(AdoptionPhase.WAITING, Optional.empty(), Optional.empty())));
         }
         if (stop.isGiven() || pending().isEmpty()) {
             return Optional.empty();
         }
-        if (found.config().isEmpty()) {
+        if (disk.survey().hasIncompleteCopy()) { // ZooKeeper cannot load it
+            disk.orders().give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
+            disk.repair().resync(settings.identity());
+            disk.prepare();
+        }
+        if (disk.survey().find().config().isEmpty()) {
             disk.entry().beginJoining(settings.identity(), topology.get().initialConfig(), Optional.empty());
         }
         DiskFinding following = disk.survey().find();
@@ -76,7 +95,8 @@ final class AdoptionStart {
         adoption = Optional.of(waiting);
         activity().ifPresent(why -> status.enter(MemberState.ASKING_PEERS, why));
         while (!stop.isGiven() && waiting.phase() == AdoptionPhase.WAITING) {
-            boolean exists = questions.ask(topology.get().wanted()).values().stream().anyMatch(peer -> peer instanceof PeerStatement.Answered answer && answer.knowsOfAnEnsemble());
+            boolean exists = questions.ask(topology.get().wanted()).values().stream()
+                    .anyMatch(peer -> peer instanceof PeerStatement.Answered answer && answer.knowsOfAnEnsemble());
             if (exists && waiting.cancel()) {
                 adoption = Optional.empty();
                 return;
@@ -91,15 +111,25 @@ final class AdoptionStart {
 
     /** What the member does, until the switch. */
     Optional<Obstacle> activity() {
-        return pending().map(report -> new Obstacle(Cause.ADOPTING, switch (report.phase()) {
-            case WAITING -> "waits for 'arkeeper adopt' to name the old ensemble, because the value adopt is set";
-            case FOLLOWING -> following(report.old());
-            case HELD, SWITCHED -> "has stopped following the old ensemble; 'arkeeper adopt' completes the switch";
-        }));
+        return pending()
+                .map(report -> new Obstacle(
+                        Cause.ADOPTING,
+                        switch (report.phase()) {
+                            case WAITING ->
+                                "waits for 'arkeeper adopt' to name the old ensemble, because the value adopt is set";
+                            case FOLLOWING -> following(report.old());
+                            case HELD, SWITCHED ->
+                                "has stopped following the old ensemble; 'arkeeper adopt' completes the switch";
+                        }));
     }
 
     private static String following(OldEnsembleReport old) {
-        return old.problem().or(() -> old.leader().map(id -> old.lagMillis().isPresent() ? "follows server " + id + " of the old ensemble, without a vote" : "copies the data from server " + id + " of the old ensemble"))
-            .orElseGet(() -> "the old ensemble has no leader (%s); 'arkeeper adopt' switches once it has stopped".formatted(old.states()));
+        return old.problem()
+                .or(() -> old.leader()
+                        .map(id -> old.lagMillis().isPresent()
+                                ? "follows server " + id + " of the old ensemble, without a vote"
+                                : "copies the data from server " + id + " of the old ensemble"))
+                .orElseGet(() -> "the old ensemble has no leader (%s); 'arkeeper adopt' switches once it has stopped"
+                        .formatted(old.states()));
     }
 }

@@ -18,6 +18,7 @@ import io.arkeeper.core.membership.Scale;
 import io.arkeeper.core.report.DiskUsage;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.QuorumSecurity;
+import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.chroot.ChrootLoop;
 import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.config.MemberSettings;
@@ -88,6 +89,7 @@ public final class Member {
     private final PeerQuestions questions;
     private final Function<String, Scale> scales;
     private final SeatRelease seatRelease;
+    private final AdoptionStart adoption;
     private final Consumer<Change> events;
     private final RandomGenerator random;
     private final CurrentStatus status = new CurrentStatus();
@@ -124,6 +126,7 @@ public final class Member {
                 new SuperuserSessions(settings.identity().toString(), System::nanoTime, random, Logging.superuser());
         this.questions =
                 new PeerQuestions(settings.identity(), settings.topology(), tls.map(Function.<PeerTls>identity()));
+        this.adoption = new AdoptionStart(settings, status, stop, topology, questions, random);
         this.seatRelease = new SeatRelease(
                 settings.identity(),
                 topology,
@@ -148,11 +151,12 @@ public final class Member {
         disk = Optional.of(own);
         tls.ifPresent(material -> material.start(questions::reports, this::others, this::shutPlaintext));
         auth.start();
+        adoption.resume(own);
         DiskFinding found = examine(own);
         if (stop.isGiven()) {
             return;
         }
-        Optional<EnsembleConfig> config = firstConfiguration(own, found);
+        Optional<EnsembleConfig> config = adoption.configuration(own, found).or(() -> firstConfiguration(own, found));
         if (config.isEmpty() || !awaitOwnName()) {
             return; // stopped while waiting
         }
@@ -231,7 +235,8 @@ public final class Member {
                         tls.map(MemberTls::store),
                         auth.logins(),
                         superusers,
-                        settings.zooCfg().limits()));
+                        settings.zooCfg().limits()),
+                adoption.current());
         server = Optional.of(embedded);
         if (stop.isGiven()) {
             return;
@@ -242,7 +247,14 @@ public final class Member {
                         .ask(Set.of(id))
                         .get(id));
         try (ServerWatch watch = new ServerWatch(
-                        settings.identity(), embedded, notes, status, topology, questions, this::endAsForeign);
+                        settings.identity(),
+                        embedded,
+                        notes,
+                        status,
+                        topology,
+                        questions,
+                        adoption::activity,
+                        this::endAsForeign);
                 DiskWatch diskWatch = new DiskWatch(own.space()::ofEach, status, this::endForSpace);
                 LeaderLoop membership = new LeaderLoop(
                         settings.identity().id(),
@@ -364,6 +376,11 @@ public final class Member {
         }
     }
 
+    /** Present if it takes over an old ensemble, or has done so. */
+    public Optional<MemberAdoption> adoption() {
+        return adoption.current();
+    }
+
     /** How clients and members authenticate. */
     public MemberAuth auth() {
         return auth;
@@ -390,7 +407,7 @@ public final class Member {
      * it. If that takes too long, it stops all the same.
      */
     public void stop() {
-        if (leaving.compareAndSet(false, true)) {
+        if (leaving.compareAndSet(false, true) && adoption.activity().isEmpty()) {
             seatRelease.leave(() -> server.flatMap(EmbeddedServer::view));
         }
         status.update(now -> now.in(MemberState.STOPPING, "stopping"));
@@ -406,6 +423,7 @@ public final class Member {
                 Thread.currentThread().interrupt();
             }
         });
+        adoption.current().ifPresent(MemberAdoption::close);
         tls.ifPresent(MemberTls::close);
         auth.close();
         questions.close();

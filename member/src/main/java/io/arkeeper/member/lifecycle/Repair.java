@@ -10,6 +10,9 @@ import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.core.forming.PeerStatement.Silent;
 import io.arkeeper.core.recovery.Resync;
+import io.arkeeper.core.report.AdoptionPhase;
+import io.arkeeper.core.report.AdoptionReport;
+import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.database.DatabaseFiles;
 import io.arkeeper.member.database.DatabaseReport;
 import io.arkeeper.member.disk.DiskOrder;
@@ -32,6 +35,9 @@ import java.util.stream.Collectors;
  * member first checks its peers and its volume again, because what the command saw may be outdated.
  */
 public final class Repair {
+
+    private static final Verdict ADOPTING =
+            Verdict.no("it takes over an old ensemble; continue with 'arkeeper adopt', or add --abort to that");
 
     private final Member member;
 
@@ -68,7 +74,13 @@ public final class Repair {
             return notCheckedYet();
         }
         SortedMap<MemberId, PeerReport> peers = member.reports();
-        Verdict verdict = inFavourOf.isEmpty() ? withQuorum(peers) : withoutQuorum(inFavourOf, peers);
+        Verdict verdict = adoption()
+                .map(report -> inFavourOf.isEmpty()
+                                && report.phase() == AdoptionPhase.FOLLOWING
+                                && report.old().hasLeader()
+                        ? Verdict.yes("moves its data aside, and copies them from the old leader again")
+                        : ADOPTING)
+                .orElseGet(() -> inFavourOf.isEmpty() ? withQuorum(peers) : withoutQuorum(inFavourOf, peers));
         if (verdict.yes()) {
             member.disk()
                     .get()
@@ -76,6 +88,10 @@ public final class Repair {
                     .give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
         }
         return verdict;
+    }
+
+    private Optional<AdoptionReport> adoption() {
+        return member.adoption().map(MemberAdoption::report).filter(AdoptionReport::isPending);
     }
 
     private static Verdict notCheckedYet() {
@@ -146,7 +162,9 @@ public final class Repair {
         if (member.disk().isEmpty()) {
             return notCheckedYet();
         }
-        return servingMember(member.reports())
+        return adoption()
+                .map(_ -> ADOPTING)
+                .or(() -> servingMember(member.reports()))
                 .or(() -> otherData(restorable))
                 .or(this::missingSpace)
                 .orElseGet(() -> {

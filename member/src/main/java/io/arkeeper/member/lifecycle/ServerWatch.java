@@ -43,6 +43,7 @@ final class ServerWatch implements AutoCloseable {
     private final CurrentStatus status;
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
+    private final Supplier<Optional<Obstacle>> adopting;
     private final Consumer<String> whenForeign;
     private final Loop looking = new Loop("server-watch", this::pause, this::look);
     private final Loop explaining = new Loop("election-outlook", ASK_PEERS, this::explain);
@@ -50,7 +51,10 @@ final class ServerWatch implements AutoCloseable {
     private volatile boolean serving;
     private volatile Obstacle outlook = ELECTION;
 
-    /** @param whenForeign is told why the member must stop electing: the others belong to another ensemble */
+    /**
+     * @param adopting what the member does while it takes over an old ensemble
+     * @param whenForeign is told why the member must stop electing: the others belong to another ensemble
+     */
     ServerWatch(
             MemberIdentity self,
             EmbeddedServer server,
@@ -58,6 +62,7 @@ final class ServerWatch implements AutoCloseable {
             CurrentStatus status,
             Supplier<Topology> topology,
             PeerQuestions questions,
+            Supplier<Optional<Obstacle>> adopting,
             Consumer<String> whenForeign) {
         this.self = self;
         this.server = server;
@@ -65,6 +70,7 @@ final class ServerWatch implements AutoCloseable {
         this.status = status;
         this.topology = topology;
         this.questions = questions;
+        this.adopting = adopting;
         this.whenForeign = whenForeign;
     }
 
@@ -87,7 +93,10 @@ final class ServerWatch implements AutoCloseable {
             notes.serves(); // may fail, and is tried again then
             served = true;
         }
-        if (serving) {
+        Optional<Obstacle> activity = adopting.get();
+        if (activity.isPresent()) {
+            status.enter(MemberState.RUNNING, activity.get());
+        } else if (serving) {
             status.enter(MemberState.RUNNING, sentence(view.get()) + difference(view.get()));
         } else {
             status.enter(MemberState.RUNNING, outlook);
@@ -123,7 +132,7 @@ final class ServerWatch implements AutoCloseable {
         if (serving) {
             notes.confirm(server::view);
         }
-        if (serving || server.view().isEmpty()) {
+        if (serving || server.view().isEmpty() || adopting.get().isPresent()) {
             outlook = ELECTION;
             return;
         }

@@ -48,6 +48,15 @@ final class PeerAnswer {
         TlsState tls = report.tls()
                 .map(known -> new TlsState(known.wanted(), known.required()))
                 .orElse(TlsState.PLAIN);
+        if (report.isAdopting()) { // no member may join it, or form an ensemble with it
+            return new PeerReport(
+                    new PeerStatement.Silent("it waits for the switch of 'arkeeper adopt'"),
+                    Optional.empty(),
+                    OptionalLong.empty(),
+                    false,
+                    Optional.of(tls),
+                    Optional.empty());
+        }
         return new PeerReport(
                 statement,
                 report.leader().map(MemberId::new),

@@ -9,6 +9,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.ForeignEnsembles;
 import io.arkeeper.member.admission.QuorumSecurity;
+import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.connection.ProcessContext;
 import io.arkeeper.member.database.DatabaseFiles;
 import io.arkeeper.member.metrics.Metrics;
@@ -28,6 +29,7 @@ import org.apache.zookeeper.server.PurgeTxnLog;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.auth.ProviderRegistry;
+import org.apache.zookeeper.server.quorum.AdoptingPeer;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
 import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
@@ -56,6 +58,7 @@ public final class EmbeddedServer {
     private final ForeignEnsembles foreign;
     private final QuorumSecurity security;
     private final ProcessContext context;
+    private final Optional<MemberAdoption> adoption;
     private final Main main = new Main();
     private volatile GuardedPeer peer;
     private volatile boolean stopped;
@@ -69,6 +72,7 @@ public final class EmbeddedServer {
      * @param foreign recognises members of other ensembles, which neither follow nor vote here
      * @param security how it connects to the other members
      * @param context of this process, once the server runs
+     * @param adoption present if it takes over an old ensemble, or has done so
      */
     public EmbeddedServer(
             Path zooCfg,
@@ -77,7 +81,8 @@ public final class EmbeddedServer {
             Metrics metrics,
             ForeignEnsembles foreign,
             QuorumSecurity security,
-            ProcessContext context) {
+            ProcessContext context,
+            Optional<MemberAdoption> adoption) {
         this.zooCfg = zooCfg;
         this.clients = clients;
         this.bindAddress = bindAddress;
@@ -85,6 +90,7 @@ public final class EmbeddedServer {
         this.foreign = foreign;
         this.security = security;
         this.context = context;
+        this.adoption = adoption;
     }
 
     /** Closes the plaintext connections with other members, now that TLS is required. */
@@ -329,13 +335,22 @@ public final class EmbeddedServer {
     private final class Main extends QuorumPeerMain {
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
-            peer = new GuardedPeer(
-                    bindAddress,
-                    () -> stopped,
-                    foreign,
-                    security,
-                    context.blockedMembers(),
-                    EmbeddedServer.this::writeFailed);
+            peer = adoption.isPresent()
+                    ? new AdoptingPeer(
+                            adoption.get(),
+                            bindAddress,
+                            () -> stopped,
+                            foreign,
+                            security,
+                            context.blockedMembers(),
+                            EmbeddedServer.this::writeFailed)
+                    : new GuardedPeer(
+                            bindAddress,
+                            () -> stopped,
+                            foreign,
+                            security,
+                            context.blockedMembers(),
+                            EmbeddedServer.this::writeFailed);
             return peer;
         }
     }

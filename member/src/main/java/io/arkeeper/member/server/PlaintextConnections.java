@@ -5,13 +5,16 @@ import io.arkeeper.member.connection.BlockedClients;
 import io.arkeeper.member.connection.ClientLogin;
 import io.arkeeper.member.connection.ClientRequestMemory;
 import io.arkeeper.member.connection.ClosedConnections;
+import io.arkeeper.member.connection.DelayableConnections;
 import io.arkeeper.member.connection.FailedLogins;
 import io.arkeeper.member.superuser.SuperuserSession;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Login;
@@ -22,9 +25,11 @@ import org.apache.zookeeper.metrics.CounterSet;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.server.NIOServerCnxn;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
+import org.apache.zookeeper.server.NIOServerCnxnFactory.SelectorThread;
 import org.apache.zookeeper.server.PlaintextConnection;
 import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
 import org.apache.zookeeper.server.ServerMetrics;
+import org.apache.zookeeper.server.ZooKeeperServer;
 
 /**
  * The plaintext connections of clients. In addition to ZooKeeper's {@link NIOServerCnxnFactory} it
@@ -38,12 +43,15 @@ import org.apache.zookeeper.server.ServerMetrics;
  *
  * <p>ZooKeeper creates the instance by the name of this class.
  */
-public final class PlaintextConnections extends NIOServerCnxnFactory {
+public final class PlaintextConnections extends NIOServerCnxnFactory implements DelayableConnections {
+
+    private static final Duration LOOK_FOR_SERVER = Duration.ofMillis(5);
 
     private final CounterSet ended = ClosedConnections.counter();
     private final FailedLogins failedLogins = new FailedLogins();
     private final ClientRequestMemory held = new ClientRequestMemory();
     private final BlockedClients blocked = new BlockedClients();
+    private volatile long delayUntil = System.nanoTime();
 
     @Override
     protected void configureSaslLogin() throws IOException {
@@ -62,7 +70,23 @@ public final class PlaintextConnections extends NIOServerCnxnFactory {
             ServerMetrics.getMetrics().CONNECTION_REJECTED.add(1);
             throw new IOException("its address is blocked"); // ZooKeeper closes it
         }
+        awaitServer();
         return new CountedConnection(socket, key, selector);
+    }
+
+    @Override
+    public void delayFor(Duration time) {
+        delayUntil = System.nanoTime() + time.toNanos();
+    }
+
+    /** It blocks the selector, which has no session to serve while there is no server. */
+    private void awaitServer() {
+        while (System.nanoTime() - delayUntil < 0
+                && Optional.ofNullable(zkServer)
+                        .filter(ZooKeeperServer::isRunning)
+                        .isEmpty()) {
+            LockSupport.parkNanos(LOOK_FOR_SERVER.toNanos());
+        }
     }
 
     /** Each connection comes here once, however it ends. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs programs to their end. */
-final class Program {
+public final class Program {
 
     private static final long LONGEST_MINUTES = 15; // longer than any time limit given to a program itself
 
@@ -21,7 +21,7 @@ final class Program {
      *
      * @param output standard output and standard error together
      */
-    record Ended(int exitCode, String output) {}
+    public record Ended(int exitCode, String output) {}
 
     static Ended run(List<String> command, String input) {
         try {

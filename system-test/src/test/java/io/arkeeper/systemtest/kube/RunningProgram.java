@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /** A running program that can be interrupted. */
-final class RunningProgram implements AutoCloseable {
+public final class RunningProgram implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(8);
     private static final Duration POLL = Duration.ofMillis(20); // the exact moment matters
@@ -30,7 +30,7 @@ final class RunningProgram implements AutoCloseable {
         this.output = output;
     }
 
-    static RunningProgram of(List<String> command) {
+    public static RunningProgram of(List<String> command) {
         try {
             Path output = Files.createTempFile("output", ".txt");
             List<String> line = new ArrayList<>(List.of("env", "--default-signal=INT")); // ignored below a shell's &
@@ -47,7 +47,7 @@ final class RunningProgram implements AutoCloseable {
     }
 
     /** The standard output and standard error so far. */
-    String told() {
+    public String told() {
         try {
             return Files.readString(output, UTF_8);
         } catch (IOException e) {
@@ -56,7 +56,7 @@ final class RunningProgram implements AutoCloseable {
     }
 
     /** Returns once its output matches this. */
-    RunningProgram awaitTold(String regex) {
+    public RunningProgram awaitTold(String regex) {
         Pattern pattern = Pattern.compile(regex);
         return awaitMoment(
                 "it told '" + regex + "'", () -> pattern.matcher(told()).find());
@@ -77,7 +77,7 @@ final class RunningProgram implements AutoCloseable {
     }
 
     /** Sends KILL, which a program cannot handle. */
-    Program.Ended kill() {
+    public Program.Ended kill() {
         process.destroyForcibly();
         return awaitEnd();
     }
@@ -89,7 +89,7 @@ final class RunningProgram implements AutoCloseable {
     }
 
     /** Waits until the program ends by itself. */
-    Program.Ended awaitEnd() {
+    public Program.Ended awaitEnd() {
         try {
             if (!process.waitFor(PATIENCE.toMinutes(), TimeUnit.MINUTES)) {
                 throw new AssertionError(String.join(" ", command) + " did not end; so far: " + told());

@@ -18,9 +18,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
-import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
+import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * A peer that follows an old ensemble before it takes part in its own first election. The database stays in memory and
  * the client ports stay open, so the switch costs no more than an election.
@@ -41,7 +42,15 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
     private volatile boolean following;
 
     /** The other parameters are those of {@link GuardedPeer}. */
-    public AdoptingPeer(MemberAdoption adoption, Optional<InetAddress> bindAddress, BooleanSupplier stopped, ForeignEnsembles foreign, QuorumSecurity security, BlockedAddresses blocked, Consumer<IOException> writeFailed) throws SaslException {
+    public AdoptingPeer(
+            MemberAdoption adoption,
+            Optional<InetAddress> bindAddress,
+            BooleanSupplier stopped,
+            ForeignEnsembles foreign,
+            QuorumSecurity security,
+            BlockedAddresses blocked,
+            Consumer<IOException> writeFailed)
+            throws SaslException {
         super(bindAddress, stopped, foreign, security, blocked, writeFailed);
         this.adoption = adoption;
         this.following = adoption.phase() != AdoptionPhase.SWITCHED;
@@ -62,7 +71,9 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
 
     private void followUntilSwitch() {
         try {
-            for (Optional<LeaderLink> link = adoption.awaitLeader(this); link.isPresent(); link = adoption.awaitLeader(this)) {
+            for (Optional<LeaderLink> link = adoption.awaitLeader(this);
+                    link.isPresent();
+                    link = adoption.awaitLeader(this)) {
                 learn(link.get());
             }
         } catch (InterruptedException e) {
@@ -74,15 +85,9 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
         long ownId = getMyId();
         setMyid(link.ownId());
         setPeerState(ServerState.OBSERVING);
-        OldLeaderLearners learners = new OldLeaderLearners(this, link);
         try (link) {
-            if (link.takesProposals()) {
-                setFollower(learners.follower());
-                follower.followLeader();
-            } else {
-                setObserver(learners.observer());
-                observer.observeLeader();
-            }
+            setFollower(new OldLeaderFollower(this, link));
+            follower.followLeader();
         } catch (Exception e) { // as ZooKeeper's own loop
             LOG.warn("cannot follow old server {}", link.leader().line(), e);
         } finally {
@@ -93,15 +98,13 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
 
     /** The shutdown flushes the transaction log, and applies all of it. */
     private void endLearner() {
-        Learner learner = follower != null ? follower : observer;
-        if (learner != null) {
-            if (learner.zk.isRunning() && cnxnFactory instanceof DelayableConnections clients) {
+        if (follower != null) {
+            if (follower.zk.isRunning() && cnxnFactory instanceof DelayableConnections clients) {
                 clients.delayFor(CLIENTS_WAIT);
             }
-            learner.shutdown();
+            follower.shutdown();
         }
         setFollower(null);
-        setObserver(null);
         setSyncMode(SyncMode.NONE);
         setPeerState(ServerState.LOOKING);
     }
@@ -116,17 +119,6 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
     @Override
     public boolean isReconfigEnabled() {
         return !following && super.isReconfigEnabled();
-    }
-
-    /** An observer without it would log nothing. */
-    @Override
-    public boolean getSyncEnabled() {
-        return following || super.getSyncEnabled();
-    }
-
-    @Override
-    QuorumServer findLearnerMaster(QuorumServer leader) {
-        return following ? leader : super.findLearnerMaster(leader);
     }
 
     @Override
@@ -156,7 +148,8 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
     protected Leader makeLeader(FileTxnSnapLog files) throws IOException {
         SwitchOrder order = adoption.report().order().orElseThrow();
         if (getQuorumVerifier().getVersion() == 0 && getCurrentEpoch() < order.epoch()) {
-            throw new IOException("does not lead: waits for a member that has transaction %s of the old ensemble".formatted(Zxid.text(order.zxid())));
+            throw new IOException("does not lead: waits for a member that has transaction %s of the old ensemble"
+                    .formatted(Zxid.text(order.zxid())));
         }
         return super.makeLeader(files);
     }
@@ -164,6 +157,9 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
     @Override
     public void shutdown() {
         adoption.close();
+        if (cnxnFactory instanceof DelayableConnections clients) {
+            clients.delayFor(Duration.ZERO);
+        }
         super.shutdown();
     }
 }

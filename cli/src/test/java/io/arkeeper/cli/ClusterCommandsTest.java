@@ -33,6 +33,7 @@ final class ClusterCommandsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "adopt old",
                 "preflight",
                 "install",
                 "upgrade",

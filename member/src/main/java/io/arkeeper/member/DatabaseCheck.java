@@ -43,7 +43,7 @@ final class DatabaseCheck {
         try {
             read(arguments);
             return check();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | MemberFailure e) {
             err.println("error: " + e.getMessage());
             return MemberExit.BAD_CONFIGURATION;
         } catch (IOException e) {

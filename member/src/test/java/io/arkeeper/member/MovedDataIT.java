@@ -68,9 +68,10 @@ final class MovedDataIT {
         }
     }
 
-    /** The server's files, on what becomes the member's disk: {@code data/myid}, {@code data/version-2/}. */
+    /** The server's dataDir on what becomes the member's volume: as with Bitnami, incubator/zookeeper 0.4 and Pravega. */
     private Path data(int ordinal) {
-        return root.resolve("zk-" + ordinal).resolve("data");
+        return root.resolve("zk-" + ordinal)
+                .resolve(List.of("data", "data/data", "").get(ordinal));
     }
 
     /** Sets db.autocreate, because a member that ran in this process before has left that property false. */
@@ -132,7 +133,9 @@ final class MovedDataIT {
     void membersContinueWithTheVolumesOfPlainServers() throws Exception {
         serveWithPlainServers();
         assertThat(files(data(0).resolve("version-2"))).anyMatch(name -> name.startsWith("log."));
-        Files.delete(data(2).resolve("myid")); // docs/migrate.md copies none
+        Files.writeString(
+                Files.createDirectory(data(2).resolve("conf")).resolve("zoo.cfg.dynamic.900000000"),
+                "server.3=127.0.79.3:2888:3888:participant;0.0.0.0:2181\n");
 
         try (TestMember first = TestMember.start(TestMember.settings(root, 0, 3));
                 TestMember second = TestMember.start(TestMember.settings(root, 1, 3));
@@ -157,7 +160,7 @@ final class MovedDataIT {
 
         try (TestMember member = TestMember.start(TestMember.settings(root, 0, 3))) {
             assertThat(member.failure().code()).isEqualTo(MemberExit.FOREIGN_DISK);
-            assertThat(member.failure()).hasMessageContaining("delete the one that is not this server's");
+            assertThat(member.failure()).hasMessageContaining("rename the directory that the server did not use");
         }
         assertThat(together.resolve("log.1")).hasContent("a");
         assertThat(apart.resolve("log.1")).hasContent("b");

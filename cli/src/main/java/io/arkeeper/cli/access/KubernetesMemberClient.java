@@ -10,7 +10,7 @@ import java.util.List;
  * Reaches pods by port-forward through the API server. That also reaches a pod's loopback address, and needs the rights
  * for {@code pods/portforward}.
  */
-record KubernetesMemberClient(Connection connection, List<String> pods, int httpPort) implements MemberClient {
+public record KubernetesMemberClient(Connection connection, List<String> pods, int httpPort) implements MemberClient {
 
     private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(10); // the member reads its disk again first
 

@@ -1,13 +1,13 @@
 package io.arkeeper.cli.adopt;
 
+import io.arkeeper.cli.adopt.kube.ClusterAdoption;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ClusterOptions;
-import io.arkeeper.cli.command.CommandFailure;
-import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.command.ValuesOptions;
 import io.arkeeper.cli.up.UsersOption;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
             "New members follow the old ensemble without a vote and serve clients. Once the old servers have stopped, the"
                     + " members continue on their own. After an interruption, the same command continues.",
             "",
-            "With --local the members run on this machine, and the command waits until you have stopped the old servers."
+            "The command moves the Services of the StatefulSet OLD and stops it. With --servers it waits until you have"
+                    + " stopped the old servers. --volumes takes over a stopped ensemble."
         },
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
@@ -37,18 +38,21 @@ import picocli.CommandLine.Spec;
             "1:a bug of Arkeeper's",
             "2:values, a name or options that cannot be used",
             "5:the old ensemble does not run",
-            "6:an ensemble of this name has data of its own",
+            "6:an ensemble of this name has data of its own, or has begun another adoption",
             "7:a port, the state directory or this operating system cannot be used",
             "8:a member ended with a failure that a restart will not fix",
             "10:the members did not follow or switch in time",
-            "11:not switched, because writes could be lost"
+            "11:not switched, because writes could be lost",
+            "14:the cluster does not answer, or refuses a request",
+            "15:the cluster rejects the credentials, or a right is missing",
+            "16:a check of the cluster, the old ensemble or its volumes failed"
         })
 public final class AdoptCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "[OLD] NAME",
             arity = "0..2",
             hideParamSyntax = true,
-            description = "The old StatefulSet (not with --local), and the name of the new release (default: "
+            description = "The old StatefulSet (not with --servers), and the name of the new release (default: "
                     + ReleaseName.DEFAULT + ").")
     List<String> names = new ArrayList<>();
 
@@ -67,12 +71,18 @@ public final class AdoptCommand implements Callable<Integer> {
     @Mixin
     ClusterOptions cluster = new ClusterOptions();
 
+    @Mixin
+    ClusterAdoption inCluster = new ClusterAdoption();
+
     @Option(
             names = "--follow-only",
             description = "Return once the members follow. Run it again without this to switch.")
     boolean followOnly;
 
-    @Option(names = "--abort", description = "Before the switch: remove the new members and their copy of the data.")
+    @Option(
+            names = "--abort",
+            description =
+                    "Before the switch: remove the new members and their copy of the data. After 'uninstall': restore OLD.")
     boolean abort;
 
     @Option(
@@ -106,20 +116,26 @@ public final class AdoptCommand implements Callable<Integer> {
         refuse(timeoutSeconds < 1, "--timeout must be at least 1 second");
         refuse(abort && (followOnly || acceptLoss), "--abort cannot be combined with --follow-only or --accept-loss");
         if (!local) {
-            refuse(oldServers.areGiven() || users.isGiven(), "--servers, --old-config and --users need --local");
-            refuse(names.isEmpty(), "name the old StatefulSet, or add --local and --servers");
-            return inCluster(names.getFirst(), request(1));
+            return inCluster(spec.commandLine().getOut());
         }
         refuse(names.size() > 1, "--local takes one name, that of the new ensemble; list the old servers in --servers");
         refuse(cluster.areGiven(), "--local cannot be combined with --kubeconfig, --context or --namespace");
+        refuse(
+                inCluster.areGiven(),
+                "--local cannot be combined with --volumes and its options, --dns-ttl or --skip-preflight");
         LocalAdoption adoption =
                 new LocalAdoption(cli, request(0), spec.commandLine().getOut());
         return abort ? adoption.abort() : adoption.run(oldServers, users);
     }
 
-    private int inCluster(String old, AdoptRequest request) {
-        throw new CommandFailure(
-                ExitCode.BAD_INPUT, "%s can be adopted into %s only with --local".formatted(old, request.name()));
+    private int inCluster(PrintWriter out) throws InterruptedException {
+        refuse(users.isGiven(), "--users needs --local; in a cluster, set auth.users.existingSecret");
+        if (oldServers.areGiven()) {
+            refuse(names.size() > 1, "name either the old StatefulSet, or its servers with --servers and --old-config");
+            return inCluster.adoptOutside(oldServers, request(0), cluster, cli, out);
+        }
+        refuse(names.isEmpty(), "name the old StatefulSet, or list the old servers in --servers");
+        return inCluster.adopt(names.getFirst(), request(1), cluster, cli, out);
     }
 
     private AdoptRequest request(int nameAt) {

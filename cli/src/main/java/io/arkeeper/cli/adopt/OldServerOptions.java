@@ -33,14 +33,14 @@ public final class OldServerOptions {
     @Option(
             names = "--servers",
             paramLabel = "LIST",
-            description = "With --local: all old servers as in their zoo.cfg, e.g. 1=zk1:2888:3888,2=zk2:2888:3888,…")
+            description = "Instead of OLD: all old servers as in their zoo.cfg, e.g. 1=zk1:2888:3888,2=zk2:2888:3888,…")
     Optional<String> servers = Optional.empty();
 
     @Option(
             names = "--old-config",
             paramLabel = "FILE",
             description =
-                    "With --local: an old server's zoo.cfg, for its tickTime, limits, and TLS and SASL between the"
+                    "With --servers: an old server's zoo.cfg, for its tickTime, limits, and TLS and SASL between the"
                             + " servers. Add its -D options as lines, e.g. " + OldCredentialFiles.JAAS + "=FILE.")
     Optional<Path> config = Optional.empty();
 

@@ -26,7 +26,7 @@ public final class ValuesOptions {
             description = "Read values of the chart from a YAML file. Can be repeated; later files win.")
     List<Path> files = new ArrayList<>();
 
-    boolean areGiven() {
+    public boolean areGiven() {
         return !assignments.isEmpty() || !files.isEmpty();
     }
 

@@ -43,11 +43,11 @@ public interface Cluster extends AutoCloseable {
     /** An HTTP POST of a text from inside a pod's network, which also reaches ports on the pod's loopback address. */
     HttpGet.Answer tell(PodName pod, int port, String path, String body, Duration timeout);
 
-    /** Starts a program in a pod's first container. */
+    /** Starts a program in a pod. */
     PodProcess exec(PodName pod, List<String> command);
 
     /**
-     * Runs a program in a pod's first container to its end.
+     * Runs a program in a pod to its end.
      *
      * @return its exit code; empty if the connection to it broke
      * @throws ClusterFailure if it cannot be started
@@ -57,6 +57,15 @@ public interface Cluster extends AutoCloseable {
     @Override
     void close();
 
-    /** The name of a pod. */
-    record PodName(String namespace, String name) {}
+    /**
+     * The name of a pod.
+     *
+     * @param container in which programs run; empty for the pod's default
+     */
+    record PodName(String namespace, String name, Optional<String> container) {
+
+        public PodName(String namespace, String name) {
+            this(namespace, name, Optional.empty());
+        }
+    }
 }

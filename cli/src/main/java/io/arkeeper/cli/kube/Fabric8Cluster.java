@@ -1,6 +1,7 @@
 package io.arkeeper.cli.kube;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.kube.Cluster.PodName;
 import io.arkeeper.cli.kube.LoginProgram.NoCredentials;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.Pump;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.LocalPortForward;
+import io.fabric8.kubernetes.client.dsl.ContainerResource;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -191,7 +193,7 @@ public final class Fabric8Cluster implements Cluster {
     @Override
     public PodProcess exec(PodName pod, List<String> command) {
         return new Execution(started(
-                pod, () -> resource(pod).redirectingInput().redirectingOutput().exec(command.toArray(String[]::new))));
+                pod, () -> container(pod).redirectingInput().redirectingOutput().exec(command.toArray(String[]::new))));
     }
 
     @Override
@@ -206,7 +208,7 @@ public final class Fabric8Cluster implements Cluster {
     }
 
     private ExecWatch started(PodName pod, List<String> command, Streams streams) {
-        PodResource resource = resource(pod);
+        ContainerResource resource = container(pod);
         String[] arguments = command.toArray(String[]::new);
         return started(
                 pod,
@@ -245,6 +247,11 @@ public final class Fabric8Cluster implements Cluster {
             }
         }
         return OptionalInt.empty();
+    }
+
+    private ContainerResource container(PodName pod) {
+        PodResource resource = resource(pod);
+        return pod.container().map(resource::inContainer).orElse(resource);
     }
 
     private PodResource resource(PodName pod) {

@@ -76,12 +76,32 @@ final class ClusterWatch {
                 }
                 write = Optional.empty(); // the leader may have changed
             }
-            failIfOneCannotStart(now, conditions);
-            if (waiting.elapsed().compareTo(timeout) > 0) {
-                throw tooLate(now, timeout);
-            }
-            Thread.sleep(POLL_INTERVAL);
+            failOrPause(now, waiting, timeout);
         }
+    }
+
+    /** Until the process of every voter answers. */
+    EnsembleSnapshot untilAllAnswer(Duration timeout) throws InterruptedException {
+        Stopwatch waiting = Stopwatch.sinceNow();
+        LiveLines lines = new LiveLines(out, cli.isTerminal(), stopwatch);
+        while (true) {
+            EnsembleSnapshot now = connection.snapshots(name).progress().requireAnswers();
+            if (now.set()
+                    .filter(set -> set.podNames().stream().map(now::member).allMatch(Optional::isPresent))
+                    .isPresent()) {
+                return now;
+            }
+            lines.show(lines(now, now.conditions()));
+            failOrPause(now, waiting, timeout);
+        }
+    }
+
+    private void failOrPause(EnsembleSnapshot now, Stopwatch waiting, Duration timeout) throws InterruptedException {
+        failIfOneCannotStart(now, now.conditions());
+        if (waiting.elapsed().compareTo(timeout) > 0) {
+            throw tooLate(now, timeout);
+        }
+        Thread.sleep(POLL_INTERVAL);
     }
 
     private List<String> lines(EnsembleSnapshot now, List<PodCondition> conditions) {

@@ -8,18 +8,13 @@ import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.Installation;
 import io.arkeeper.cli.command.ReleaseCommand;
 import io.arkeeper.cli.command.ValuesOptions;
-import io.arkeeper.cli.kube.HelmRelease;
-import io.arkeeper.cli.kube.HelmRelease.Remedy;
 import io.arkeeper.cli.kube.Kubeconfig;
 import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.preflight.Check;
 import io.arkeeper.cli.local.release.ChartRenderer;
 import io.arkeeper.cli.local.release.ChartValues;
-import io.arkeeper.cli.local.release.HelmReleases;
-import io.arkeeper.cli.terminal.Stopwatch;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,33 +73,19 @@ public final class InstallCommand extends ReleaseCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        Stopwatch stopwatch = Stopwatch.sinceTheProcessStarted();
         ChartValues values = given.read();
         Kubeconfig kubeconfig = where.kubeconfig(cli);
         Installation installation = cli.installation();
         CompletableFuture<ChartRenderer> helm = CompletableFuture.supplyAsync(installation::chartRenderer);
         try (Connection connection = where.connect(cli, kubeconfig)) {
-            RenderedManifest manifest =
-                    RenderedManifest.of(helm.join().render(name.text(), connection.namespace(), values));
-            Optional<HelmRelease> earlier = connection.awaitOtherChanges(
-                    name,
-                    other -> say("another change of %s started at %s; waiting for it to finish"
-                            .formatted(name, other.changedAt())));
-            EarlierRelease found = new EarlierRelease(connection, name, cli);
-            if (earlier.isPresent() && found.isInstalled(earlier.get(), manifest, takeOver.given)) {
-                say("%s is installed in %s with these values; nothing to change".formatted(name, connection.place()));
-                found.correctStatus(earlier.get(), takeOver.given).ifPresent(this::say);
-            } else {
-                install(connection, values, manifest, earlier);
-            }
-            return new ClusterWatch(connection, name, cli, spec.commandLine().getOut(), stopwatch)
-                    .untilItServes(Duration.ofSeconds(timeoutSeconds));
+            ReleaseSteps steps =
+                    new ReleaseSteps(connection, name, cli, spec.commandLine().getOut(), helm::join);
+            steps.install(values, takeOver.given, createNamespace, manifest -> preflight(connection, manifest));
+            return steps.untilItServes(Duration.ofSeconds(timeoutSeconds));
         }
     }
 
-    private void install(
-            Connection connection, ChartValues values, RenderedManifest manifest, Optional<HelmRelease> earlier)
-            throws InterruptedException {
+    private void preflight(Connection connection, RenderedManifest manifest) {
         if (!skipPreflight) {
             PreflightReport report = PreflightCommand.check(connection, name, manifest, createNamespace);
             say(report.lines().stripTrailing());
@@ -117,23 +98,6 @@ public final class InstallCommand extends ReleaseCommand {
                                 .toList());
             }
         }
-        Installation installation = cli.installation();
-        HelmReleases releases = new HelmReleases(
-                installation.chart(),
-                installation.helmLibrary(),
-                connection.kubeconfig().document());
-        if (earlier.isPresent()) {
-            new EarlierRelease(connection, name, cli)
-                    .refuseToRemove(earlier.get()); // the checks took a while, and members may have started
-            say("%s (its volume claims stay)"
-                    .formatted(
-                            earlier.get().remedy() == Remedy.UNINSTALL
-                                    ? "finishing an interrupted removal"
-                                    : "cleaning up an earlier attempt"));
-            releases.uninstall(name.text(), connection.namespace());
-        }
-        say("installing %s in %s".formatted(name, connection.place()));
-        releases.install(name.text(), connection.namespace(), values, createNamespace);
     }
 
     private void say(String sentence) {

@@ -448,8 +448,12 @@ final class ReleaseChange {
 
     /** The values that the user set in earlier commands. */
     static String values(HelmRelease release) {
+        return json(release.values());
+    }
+
+    static String json(Map<String, ?> values) {
         try {
-            return JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(release.values());
+            return JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(values);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -16,11 +16,15 @@ public record Confirmation(PrintWriter out, InputStream input) {
 
     /** @throws CommandFailure unless the answer is yes */
     public void require(String consequence) {
-        String answer = ask(consequence + System.lineSeparator() + "Continue? [y/N] ");
-        if (!answer.equalsIgnoreCase("y") && !answer.equalsIgnoreCase("yes")) {
+        if (!agrees(consequence)) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT, "not confirmed, nothing was changed; answer y, or add --yes to a script");
         }
+    }
+
+    public boolean agrees(String consequence) {
+        String answer = ask(consequence + System.lineSeparator() + "Continue? [y/N] ");
+        return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
     }
 
     /** The user's answer; empty if there is no input. */

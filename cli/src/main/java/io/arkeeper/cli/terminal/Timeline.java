@@ -6,10 +6,15 @@ import java.io.PrintWriter;
 public final class Timeline {
 
     private final PrintWriter out;
-    private final Stopwatch stopwatch = Stopwatch.sinceNow();
+    private final Stopwatch stopwatch;
 
     public Timeline(PrintWriter out) {
+        this(out, Stopwatch.sinceNow());
+    }
+
+    public Timeline(PrintWriter out, Stopwatch stopwatch) {
         this.out = out;
+        this.stopwatch = stopwatch;
     }
 
     public void tell(String sentence) {

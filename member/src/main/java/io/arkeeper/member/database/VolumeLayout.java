@@ -3,6 +3,7 @@ package io.arkeeper.member.database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,11 +15,19 @@ public final class VolumeLayout {
     private VolumeLayout() {}
 
     /**
-     * The database in a member's volume, in a {@code dataDir} of plain ZooKeeper, or in a {@code version-2} itself.
+     * The database in the volume of a member or of another chart, in a {@code dataDir} of plain ZooKeeper, or in a {@code version-2} itself.
      *
      * @param txnLog where the transaction log is, if not beside the snapshots
      */
     public static DatabaseFiles of(Path directory, Optional<Path> txnLog) throws IOException {
+        DatabaseFiles expected = expected(directory, txnLog);
+        if (Files.exists(directory.resolve("member.json")) || (isAny(expected.snapshots()) && isAny(expected.logs()))) {
+            return expected;
+        }
+        return DatabaseSearch.on(List.of(directory, txnLog.orElse(directory))).orElse(expected);
+    }
+
+    private static DatabaseFiles expected(Path directory, Optional<Path> txnLog) {
         if (Files.isDirectory(directory.resolve("data")) || Files.isDirectory(directory.resolve("log"))) {
             return new DatabaseFiles(
                     directory.resolve("data").resolve(VERSION),

@@ -13,7 +13,11 @@ import java.util.Optional;
  *   conf/zoo.cfg, conf/zoo.cfg.dynamic.VERSION                            written here, rewritten by ZooKeeper
  *   member.json, member.lock                                              the volume's owner, and that it is in use
  *   recovery.json                                                         what to do at the next start
+ * <<<<<<< HEAD
  *   adoption.json                                                         how far it has taken over an old ensemble
+ * =======
+ *   taken-over/                                                           what an earlier server needs to return
+ * >>>>>>> 11577bbd (adopt moves the ensemble of another StatefulSet in, live or by its volumes)
  * </pre>
  *
  * @param root of the volume
@@ -32,6 +36,14 @@ public record DiskPaths(Path root, Optional<Path> txnLog) {
 
     public Path logDir() {
         return txnLog.orElse(besideData());
+    }
+
+    Path logVolume() {
+        return txnLog.orElse(root);
+    }
+
+    Path takenOver() {
+        return root.resolve("taken-over");
     }
 
     private Path besideData() {

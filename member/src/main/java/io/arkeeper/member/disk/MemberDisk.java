@@ -23,7 +23,7 @@ public final class MemberDisk implements AutoCloseable {
     private final DiskOrders orders;
     private final DiskRepair repair;
     private final VolumeSpace space;
-    private final SharedDirectory sharedDirectory;
+    private final VolumeTakeover takeover;
 
     private MemberDisk(DiskPaths paths, FileChannel lock) {
         this.paths = paths;
@@ -35,7 +35,7 @@ public final class MemberDisk implements AutoCloseable {
         this.orders = new DiskOrders(paths);
         this.repair = new DiskRepair(paths, notes, configs, survey, entry, orders);
         this.space = new VolumeSpace(paths, survey);
-        this.sharedDirectory = new SharedDirectory(paths, notes);
+        this.takeover = new VolumeTakeover(paths);
     }
 
     /**
@@ -117,8 +117,8 @@ public final class MemberDisk implements AutoCloseable {
         return space;
     }
 
-    public SharedDirectory sharedDirectory() {
-        return sharedDirectory;
+    public VolumeTakeover takeover() {
+        return takeover;
     }
 
     @Override

@@ -61,11 +61,13 @@ final class DiskExamination {
         Verdict ownership = Ownership.judge(settings.identity(), found);
         require(ownership);
         require(disk.survey().findLogVolume().judge(settings.identity()));
-        if (disk.sharedDirectory().isThere()) {
-            disk.sharedDirectory().separate();
+        if (disk.takeover().isNeeded()) {
+            disk.takeover().takeOver();
             LOG.info(
-                    "takes over a volume with snapshots and transaction logs in one directory: the logs are in {} now",
+                    "takes over the volume of another server: its snapshots are now in {}, its transaction logs in {}",
+                    disk.paths().snapshots(),
                     disk.paths().logs());
+            require(disk.survey().findLogVolume().judge(settings.identity()));
             found = disk.survey().find();
         }
         tell(found);

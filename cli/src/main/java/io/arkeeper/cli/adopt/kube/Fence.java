@@ -1,0 +1,106 @@
+package io.arkeeper.cli.adopt.kube;
+
+import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
+import io.arkeeper.cli.command.ReleaseName;
+import io.arkeeper.cli.local.release.Tree;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the old StatefulSet from starting pods and from deleting claims, without restarting the pods that run.
+ *
+ * <p>Zero replicas alone would not last: {@code helm upgrade} and {@code kubectl apply} set them again. Both keep a
+ * scheduling gate that their manifest never had. The gate also lets pods be stopped in any order.
+ */
+record Fence(Namespace namespace, String set, ReleaseName release) {
+
+    private static final Map<String, Object> GATE = Map.of("name", "arkeeper.io/adopted");
+
+    static Map<String, Object> patch(OldSet old, ReleaseName release) {
+        List<Map<String, Object>> gates = Stream.concat(
+                        old.podSpec().trees("schedulingGates").stream().map(Tree::asMap), Stream.of(GATE))
+                .distinct()
+                .toList();
+        Map<String, Object> spec = new LinkedHashMap<>();
+        spec.put("replicas", old.replicas()); // unchanged, so that the undo patch has it
+        spec.put("updateStrategy", Trees.replacing(old.spec().tree("updateStrategy"), Map.of("type", "OnDelete")));
+        spec.put("persistentVolumeClaimRetentionPolicy", Map.of("whenDeleted", "Retain", "whenScaled", "Retain"));
+        spec.put("template", Map.of("spec", Map.of("schedulingGates", gates)));
+        return UndoablePatch.of(old.object(), release, Map.of(), spec);
+    }
+
+    /** Does nothing if the StatefulSet was deleted. */
+    void raise() throws InterruptedException {
+        Optional<OldSet> old = namespace.get(Kind.STATEFUL_SET, set).map(OldSet::new);
+        if (old.isEmpty()) {
+            return;
+        }
+        if (!isGated(Trees.template(change(patch(old.get(), release))))) {
+            throw new CommandFailure(
+                    ExitCode.CLUSTER_UNFIT,
+                    "the cluster dropped the scheduling gate of %s; turn on the feature PodSchedulingReadiness"
+                            .formatted(set));
+        }
+        for (Tree claim : OldClaims.find(set, old, namespace.list(Kind.CLAIM)).all()) {
+            if (claim.tree("metadata").has("ownerReferences")) {
+                namespace.patch(
+                        Kind.CLAIM, Trees.name(claim), Map.of("metadata", Trees.removing(List.of("ownerReferences"))));
+            }
+        }
+    }
+
+    /** Scales to zero and deletes all pods at once. The controller may wait for each, and forever for one not ready. */
+    void stopAll() throws InterruptedException {
+        if (namespace.get(Kind.STATEFUL_SET, set).isPresent()) {
+            change(Map.of("spec", Map.of("replicas", 0)));
+        }
+        OldSet.pods(namespace, set).forEach(pod -> namespace.deleteQuickly(Trees.name(pod)));
+    }
+
+    /** Whether the StatefulSet of this name is the old one, and can start no pod. */
+    boolean isRaised() {
+        return namespace
+                .get(Kind.STATEFUL_SET, set)
+                .map(Trees::template)
+                .filter(Fence::isGated)
+                .isPresent();
+    }
+
+    /** Restores the StatefulSet with its replicas. */
+    void lift() throws InterruptedException {
+        Optional<Tree> undo = namespace.get(Kind.STATEFUL_SET, set).flatMap(old -> UndoablePatch.undo(old, release));
+        if (undo.isPresent()) {
+            change(undo.get().asMap());
+        }
+        namespace.await(
+                this::deleteGatedPods,
+                "%s still creates pods with a scheduling gate; remove it from the pod template".formatted(set));
+    }
+
+    /** @return whether there was none */
+    private boolean deleteGatedPods() {
+        List<Tree> gated =
+                OldSet.pods(namespace, set).stream().filter(Fence::isGated).toList();
+        gated.forEach(pod -> namespace.deleteQuickly(Trees.name(pod)));
+        return gated.isEmpty();
+    }
+
+    /** Until the controller has seen a change, it replaces a deleted pod by the earlier template. */
+    private Tree change(Map<String, ?> patch) throws InterruptedException {
+        Tree changed = namespace.patch(Kind.STATEFUL_SET, set, patch);
+        int generation = changed.tree("metadata").number("generation", 0);
+        namespace.await(Kind.STATEFUL_SET, set, "updated by its controller", now -> now.stream()
+                .allMatch(seen -> seen.tree("status").number("observedGeneration", 0) >= generation));
+        return changed;
+    }
+
+    private static boolean isGated(Tree pod) {
+        return pod.tree("spec").trees("schedulingGates").stream()
+                .map(Tree::asMap)
+                .anyMatch(GATE::equals);
+    }
+}

@@ -1,0 +1,47 @@
+package io.arkeeper.cli.adopt.kube;
+
+import io.arkeeper.cli.adopt.Adoption;
+import io.arkeeper.cli.adopt.OldServerOptions;
+import io.arkeeper.cli.adopt.kube.Journal.Step;
+import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.local.release.ChartValues;
+import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldSettings;
+import java.util.List;
+
+/** Moves in a running ensemble that is no StatefulSet of this namespace. The user moves its clients and stops it. */
+record OutsideMove(Move move, OldServerOptions old) {
+
+    void run() throws InterruptedException {
+        Journal journal = move.journal();
+        OldSettings settings = old.settings();
+        FollowOrder order = old.orderByName(settings);
+        move.takeSettings(settings);
+        ChartValues values = move.followingValues(order.servers());
+        if (journal.step() == Step.NEW) {
+            RenderedManifest manifest = move.release().render(values);
+            new FirstChecks(move).require(manifest, List.of());
+            journal.note("newSet", manifest.statefulSet().orElseThrow().asMap());
+            journal.enter(Step.PREPARING);
+        }
+        if (journal.step() == Step.PREPARING) {
+            move.install(values);
+        }
+        if (journal.step() != Step.MOVED) {
+            Adoption adoption = move.awaitAdoption();
+            if (adoption.follow(order)) {
+                move.say("The members follow, and serve clients at %s. Move the clients there."
+                        .formatted(move.address()));
+            }
+            if (move.request().followOnly()) {
+                move.say("Run this command without --follow-only before you stop the old servers.");
+                return;
+            }
+            journal.enter(Step.SWITCHING);
+            move.say("Stop and disable the old servers, the leader last. Waiting until all have stopped.");
+            adoption.switchOnceStopped(order, move.request().acceptLoss());
+            journal.enter(Step.MOVED);
+        }
+        move.endFollowing();
+    }
+}

@@ -1,0 +1,163 @@
+package io.arkeeper.cli.adopt.kube;
+
+import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
+import io.arkeeper.cli.local.Plural;
+import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.volumes.VolumeChoice;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Which old claims the new members get.
+ *
+ * @param claims by the new member's ordinal: the claim with the snapshots, then the one with the log if that is another
+ */
+record VolumePlan(int servers, SortedMap<Integer, List<Tree>> claims) {
+
+    /**
+     * @param reports of {@code VolumeTool inspect}, by old server
+     * @throws CommandFailure if the volumes cannot be used, or acknowledged writes could be lost
+     */
+    static VolumePlan of(OldClaims old, Map<Integer, Tree> reports, OptionalInt replicas, boolean copy) {
+        Map<Integer, Long> zxids = new TreeMap<>();
+        reports.forEach((server, report) -> {
+            if (isUsable(report)) {
+                zxids.put(server, report.number("zxid").orElseThrow());
+            }
+        });
+        VolumeChoice.Chosen chosen =
+                require(VolumeChoice.of(replicas, old.byServer().lastKey() + 1, zxids));
+        SortedMap<Integer, List<Tree>> claims = new TreeMap<>();
+        chosen.sources().forEach((member, server) -> {
+            Tree report = reports.get(server);
+            List<Tree> used = Stream.of("snapshotVolume", "logVolume")
+                    .map(key -> report.number(key, 0))
+                    .distinct()
+                    .map(index -> Tree.of(
+                            "claim", Rebinding.saved(old.byServer().get(server).get(index))))
+                    .toList();
+            if (!copy) {
+                requireUsableInPlace(Trees.name(used.getFirst()), report);
+            }
+            claims.put(member, used);
+        });
+        if (!copy && claims.values().stream().map(List::size).distinct().count() > 1) {
+            throw refusal("only some servers have their transaction log on a volume of its own; add --copy");
+        }
+        return new VolumePlan(chosen.servers(), claims);
+    }
+
+    /** Snapshots without a log may be an earlier state: the log was on a volume that is missing. */
+    private static boolean isUsable(Tree report) {
+        return report.isTrue("usable") && report.has("logVolume");
+    }
+
+    static String sentence(Tree report) {
+        return report.isTrue("usable") && !isUsable(report)
+                ? "There are snapshots, but no transaction log."
+                : report.requiredText("sentence");
+    }
+
+    private static VolumeChoice.Chosen require(VolumeChoice choice) {
+        return switch (choice) {
+            case VolumeChoice.Chosen chosen -> chosen;
+            case VolumeChoice.NoMajority few ->
+                throw refusal(
+                        ("the volumes of %s can be used, expected at least %d, so acknowledged writes may be missing;"
+                                        + " restore the others, or see \"only one volume is left\" in docs/migrate.md")
+                                .formatted(Plural.of(few.usable(), "server"), few.needed()));
+            case VolumeChoice.SizeNeeded unknown ->
+                throw refusal(
+                        "the volumes differ, and some may be left from a scale-down; say with --replicas how many servers the ensemble last had");
+        };
+    }
+
+    private static void requireUsableInPlace(String claim, Tree report) {
+        if (report.isTrue("ofMember")) {
+            throw refusal("%s belongs to a member of another release; add --copy".formatted(claim));
+        }
+        if (!report.isTrue("writable")) {
+            throw refusal(
+                    ("the members' user cannot write to %s, because its kind of volume ignores fsGroup; add --copy,"
+                                    + " or set merge.pod.spec.securityContext.runAsUser to the old servers' user")
+                            .formatted(claim));
+        }
+    }
+
+    private static CommandFailure refusal(String sentence) {
+        return new CommandFailure(
+                ExitCode.CLUSTER_UNFIT, sentence, "no volume was changed; --abort restores the old StatefulSet");
+    }
+
+    /** Values that the user's may override: members that are added later get volumes like the old ones. */
+    Map<String, Object> defaults() {
+        Tree data = claims.firstEntry().getValue().getFirst();
+        Map<String, Object> values = new LinkedHashMap<>(Map.of("storage", size(data)));
+        data.tree("spec")
+                .text("storageClassName")
+                .filter(name -> !name.isEmpty())
+                .ifPresent(name -> values.put("storageClass", name));
+        values.put("txnLog", txnLog());
+        return values;
+    }
+
+    /** Values that override the user's. */
+    Map<String, Object> required(boolean copy) {
+        return copy ? Map.of("servers", servers) : Map.of("servers", servers, "txnLog", txnLog());
+    }
+
+    private Map<String, String> txnLog() {
+        List<Tree> first = claims.firstEntry().getValue();
+        return Map.of("storage", first.size() > 1 ? size(first.getLast()) : "");
+    }
+
+    private static String size(Tree claim) {
+        return claim.tree("spec").tree("resources").tree("requests").requiredText("storage");
+    }
+
+    /** A member's claims as its StatefulSet would create them; unless they are for a copy, with the old volumes. */
+    List<Tree> newClaims(int member, Tree newSet, boolean copy) {
+        List<Tree> created = new ArrayList<>();
+        for (Tree template : newSet.tree("spec").trees("volumeClaimTemplates")) {
+            String name = "%s-%s-%d".formatted(Trees.name(template), Trees.name(newSet), member);
+            if (FirstChecks.isClaimOf(Trees.name(newSet), name)) {
+                Map<String, Object> metadata = Trees.only(template.tree("metadata"), "labels", "annotations");
+                metadata.put("name", name);
+                Tree model = copy ? template : claims.get(member).get(created.size());
+                created.add(Tree.of(
+                        name,
+                        Map.of("metadata", metadata, "spec", model.tree("spec").asMap())));
+            }
+        }
+        return created;
+    }
+
+    List<Tree> all() {
+        return claims.values().stream().flatMap(List::stream).toList();
+    }
+
+    List<String> names(int member) {
+        return claims.get(member).stream().map(Trees::name).toList();
+    }
+
+    Map<String, Object> asMap() {
+        Map<String, Object> members = new LinkedHashMap<>();
+        claims.forEach((member, used) ->
+                members.put(member.toString(), used.stream().map(Tree::asMap).toList()));
+        return Map.of("servers", servers, "claims", members);
+    }
+
+    static VolumePlan read(Tree stored) {
+        SortedMap<Integer, List<Tree>> claims = new TreeMap<>();
+        Tree members = stored.tree("claims");
+        members.keys().forEach(member -> claims.put(Integer.parseInt(member), members.trees(member)));
+        return new VolumePlan(stored.number("servers", 0), claims);
+    }
+}

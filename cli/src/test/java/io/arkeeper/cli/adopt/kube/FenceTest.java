@@ -1,0 +1,62 @@
+package io.arkeeper.cli.adopt.kube;
+
+import static io.arkeeper.cli.adopt.kube.Examples.MYZK;
+import static io.arkeeper.cli.adopt.kube.Examples.OLD;
+import static io.arkeeper.cli.adopt.kube.Examples.patched;
+import static io.arkeeper.cli.adopt.kube.Examples.tree;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.cli.command.ReleaseName;
+import io.arkeeper.cli.local.release.Tree;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class FenceTest {
+
+    private final Tree fenced = patched(OLD.object(), Fence.patch(OLD, MYZK));
+
+    @Test
+    void itGatesNewPods_restartsNone_andKeepsTheClaims() {
+        assertThat(new OldSet(fenced).podSpec().asMap())
+                .containsEntry("schedulingGates", List.of(Map.of("name", "arkeeper.io/adopted")));
+        assertThat(fenced.tree("spec").asMap()).containsAllEntriesOf(tree("""
+    replicas: 3
+    updateStrategy: {type: OnDelete}
+    persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
+    """).asMap());
+    }
+
+    @Test
+    void undoRestoresTheFirstState_alsoAfterASecondRun() {
+        Tree stopped = patched(fenced, Map.of("spec", Map.of("replicas", 0)));
+        Tree again = patched(stopped, Fence.patch(new OldSet(stopped), MYZK));
+
+        assertThat(patched(again, UndoablePatch.undo(again, MYZK).orElseThrow().asMap())
+                        .asMap())
+                .isEqualTo(OLD.object().asMap());
+    }
+
+    @Test
+    void anotherReleaseNeitherAdoptsNorRestoresIt() {
+        ReleaseName other = new ReleaseName("other");
+
+        assertThat(UndoablePatch.undo(fenced, other)).isEmpty();
+        assertThat(new OldSet(fenced).problems("zk", other))
+                .singleElement()
+                .asString()
+                .contains("myzk adopts old");
+        assertThat(new OldSet(fenced).problems("zk", MYZK)).isEmpty();
+    }
+
+    @Test
+    void anOperatorWouldRemoveIt() {
+        Tree owner = tree("metadata: {ownerReferences: [{kind: ZookeeperCluster, name: old, controller: true}]}");
+
+        assertThat(new OldSet(patched(OLD.object(), owner.asMap())).problems("zk", MYZK))
+                .singleElement()
+                .asString()
+                .contains("Retain")
+                .endsWith("kubectl -n zk delete zookeepercluster old --cascade=orphan");
+    }
+}

@@ -1,0 +1,72 @@
+package io.arkeeper.cli.adopt.kube;
+
+import static io.arkeeper.cli.adopt.kube.Examples.OLD;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.cli.kube.Cluster.PodName;
+import io.arkeeper.cli.testing.FakeCluster;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class RunningServersTest {
+
+    private static final String THREE = "server.1=a:2999:3999\nserver.2=b:2999:3999\nserver.3=c:2999:3999\n";
+
+    @Test
+    void settingsComeFromOptionsVariablesAndBothFiles() throws IOException {
+        ServerProcess process = server(2, THREE).process();
+
+        assertThat(process.id()).contains(2L);
+        assertThat(process.settings())
+                .containsAllEntriesOf(Map.of(
+                        "tickTime",
+                        "3000",
+                        "jute.maxbuffer",
+                        "2000000",
+                        "zookeeper.skipACL",
+                        "yes",
+                        "server.3",
+                        "c:2999:3999"));
+    }
+
+    @Test
+    void aServerThatListsItselfWithoutAnAddressIsFoundByTheOthers() throws IOException {
+        RunningServers two =
+                running(server(1, THREE.replace("=a", "=0.0.0.0")), server(2, THREE.replace("=b", "=0.0.0.0")));
+
+        assertThat(two.configuration(OLD).text()).isEqualTo("1=a:2999:3999,2=b:2999:3999,3=c:2999:3999");
+        assertThat(two.obstacle(OLD)).isEmpty();
+    }
+
+    @Test
+    void whatCannotBeFollowedIsNamed() throws IOException {
+        assertThat(running().obstacle(OLD).orElseThrow()).contains("no server of old runs");
+        assertThat(running(server(1, "server.1=a:1:2")).obstacle(OLD).orElseThrow())
+                .contains("standalone");
+        assertThat(running(server(1, THREE)).obstacle(OLD).orElseThrow()).contains("expected at least 2");
+        assertThat(running(server(1, THREE), server(2, THREE + "server.4=d:1:2"))
+                        .obstacle(OLD)
+                        .orElseThrow())
+                .contains("list different servers");
+    }
+
+    private static RunningServers running(RunningServers.Server... servers) {
+        return new RunningServers(List.of(servers), List.of());
+    }
+
+    private static RunningServers.Server server(int id, String lines) throws IOException {
+        Map<String, String> files = Map.of(
+                "/proc/7/cmdline", "java\0-Djute.maxbuffer=2000000\0QuorumPeerMain\0/zoo.cfg\0",
+                "/proc/7/environ", "JAVA_TOOL_OPTIONS=-Djute.maxbuffer=1 '-Dzookeeper.skipACL=yes'\0",
+                "/zoo.cfg", "tickTime=2000\r\ntickTime = 3000 \r\ndataDir=/data\r\ndynamicConfigFile=/dynamic\r\n",
+                "/dynamic", lines,
+                "/data/myid", (id + "\n").repeat(2));
+        return new RunningServers.Server(
+                new ServerContainer(new FakeCluster(), new PodName("zk", "old-" + (id - 1)), "7"),
+                ServerProcess.read("7", path -> files.get(path).getBytes(UTF_8)),
+                0);
+    }
+}

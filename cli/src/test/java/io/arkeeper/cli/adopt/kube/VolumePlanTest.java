@@ -1,0 +1,63 @@
+package io.arkeeper.cli.adopt.kube;
+
+import static io.arkeeper.cli.adopt.kube.Examples.NEW;
+import static io.arkeeper.cli.adopt.kube.Examples.claims;
+import static io.arkeeper.cli.adopt.kube.Examples.patched;
+import static io.arkeeper.cli.adopt.kube.Examples.tree;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.arkeeper.cli.local.release.Tree;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class VolumePlanTest {
+
+    private static final Tree GOOD = tree("{usable: true, writable: true, zxid: 7, snapshotVolume: 1, logVolume: 0}");
+
+    private final OldClaims old = OldClaims.find(
+            "old", Optional.empty(), claims("data-log-old-0", "data-old-0", "data-very-old-0", "data-old-observer-0"));
+
+    @Test
+    void claimsOfSimilarNamesAreNotTaken() {
+        assertThat(old.names()).isEqualTo("data-log-old-0, data-old-0");
+    }
+
+    @Test
+    void theContentDecidesWhichVolumeIsForTheLog_alsoInTheNextRun() {
+        VolumePlan plan = VolumePlan.read(
+                Trees.parse("journal", Trees.json(plan(GOOD, false).asMap())));
+
+        assertThat(plan.newClaims(0, NEW, false))
+                .map(claim -> Trees.name(claim) + " " + Rebinding.volume(claim))
+                .containsExactly("datadir-new-0 pv-data-old-0", "txnlog-new-0 pv-data-log-old-0");
+        assertThat(plan.required(false)).isEqualTo(Map.of("servers", 1, "txnLog", Map.of("storage", "8Gi")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "usable: false, writes may be missing",
+        "logVolume: null, writes may be missing",
+        "writable: false, cannot write to data-old-0",
+        "ofMember: true, another release"
+    })
+    void unusableVolumesAreRefused(String finding, String message) {
+        assertThatThrownBy(() -> plan(patched(GOOD, tree(finding).asMap()), false))
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void aCopyOnlyReads_andGetsNewVolumes() {
+        VolumePlan plan = plan(patched(GOOD, Map.of("writable", false, "ofMember", true)), true);
+
+        assertThat(plan.newClaims(0, NEW, true)).map(Rebinding::volume).containsExactly("", "");
+    }
+
+    private VolumePlan plan(Tree report, boolean copy) {
+        return VolumePlan.of(old, Map.of(0, report), OptionalInt.empty(), copy);
+    }
+}

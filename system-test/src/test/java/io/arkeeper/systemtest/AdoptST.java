@@ -15,6 +15,7 @@ import io.arkeeper.systemtest.adopt.SessionWriter;
 import io.arkeeper.systemtest.kube.RunningProgram;
 import io.arkeeper.testing.TestAuthority;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -35,7 +36,24 @@ final class AdoptST {
 
     @Test
     void clientsKeepWritesAndSessions_andNoMemberRestarts() throws Exception {
-        adoptsKilledServers("3.8.4");
+        try (TestAdoption test = new TestAdoption(root, "3.8.4");
+                ServerSocket _ = new ServerSocket(8080)) { // as an old server's AdminServer
+            test.startOld();
+            RunningProgram adopt = test.adopt().awaitTold(WAITS);
+            test.writeAtMembers();
+
+            test.old.stop(test.old.followers());
+            test.moved.awaitState(
+                    "the leader has sent everything",
+                    state -> state.old().coverage() == Coverage.VERIFIED
+                            || state.oldLeader().isEmpty());
+            test.old.stop(test.old.ids());
+
+            assertThat(ended(adopt, 0)).contains("httpPort is 18080");
+            test.assertNothingLost();
+            assertThat(test.moved.instance().pods()).allMatch(pod -> pod.restarts() == 0);
+            assertThat(test.old.log(1)).content().doesNotContain("Invalid configuration", "Backward compatibility");
+        }
     }
 
     @Tag("long")
@@ -43,9 +61,11 @@ final class AdoptST {
     @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.9.3"})
     void adoptsKilledServers(String version) throws Exception {
         try (TestAdoption test = new TestAdoption(root, version)) {
-            test.startOld();
+            SessionWriter direct = test.startOld();
             RunningProgram adopt = test.moved.adopt(test.old.servers()).awaitTold(WAITS);
-            test.writeAtMembers();
+            test.writeAtMembers().writeWithoutPause();
+            direct.writeWithoutPause();
+            direct.awaitMore();
 
             test.old.kill(test.old.ids());
 

@@ -22,7 +22,7 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
         OldSettings settings = old.settings();
         FollowOrder order = old.order(settings);
         Timeline timeline = new Timeline(out);
-        LocalMembers local = members();
+        MemberProcesses local = members();
         requireAdopted();
         requireSame(order.servers());
         settings.warnings().forEach(warning -> timeline.tell("warning: " + warning));
@@ -80,7 +80,7 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
     }
 
     int abort() throws IOException, InterruptedException {
-        LocalMembers local = members();
+        MemberProcesses local = members();
         if (local.instance().isEmpty()) {
             out.println(NoInstance.sentence(request.name(), cli.state()));
             return ExitCode.OK;
@@ -120,8 +120,8 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
         }
     }
 
-    private LocalMembers members() {
-        return new LocalMembers(cli, request.name());
+    private MemberProcesses members() {
+        return new MemberProcesses(cli, request.name());
     }
 
     private String line(String command) {

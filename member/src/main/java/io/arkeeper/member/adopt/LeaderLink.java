@@ -37,15 +37,18 @@ public final class LeaderLink implements AutoCloseable {
     }
 
     public boolean isVersion34() {
-        return vote.voters().isEmpty();
+        return vote.config().isEmpty();
     }
 
     /** The id that the member tells the leader. It adds nothing to a quorum. */
     public long registeredId() {
-        return isVersion34() ? vote.leader() : ownId;
+        return isVersion34() ? leader.id() : ownId;
     }
 
     public Socket open() throws IOException {
+        if (isVersion34() && vote.leader() != leader.id()) { // under any other id the member would have a vote
+            throw new IOException("it names server %d as the leader".formatted(vote.leader()));
+        }
         connector.connect(socket, leader, leader.quorumPort());
         return connector.authenticate(socket, leader, new byte[0]);
     }

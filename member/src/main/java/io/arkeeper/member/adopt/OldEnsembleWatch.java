@@ -119,7 +119,7 @@ final class OldEnsembleWatch implements AutoCloseable {
                 link.map(open -> open.leader().id()),
                 lagMillis,
                 clock.coverage(),
-                unlisted().or(this::rejection).or(this::linkFailure));
+                unlisted().or(this::groups).or(this::rejection).or(this::linkFailure));
     }
 
     /** A voter that is not watched could keep the old ensemble serving after the switch. */
@@ -139,9 +139,15 @@ final class OldEnsembleWatch implements AutoCloseable {
                         .formatted(missing));
     }
 
+    private Optional<String> groups() {
+        return leader().flatMap(OldServerWatch::vote)
+                .filter(OldVote::hasGroups)
+                .map(_ -> "the old ensemble has a hierarchical quorum; remove its group and weight lines first");
+    }
+
     private Optional<String> linkFailure() {
         return leader().filter(_ -> failedLinks == MOST_FAILED_LINKS)
-                .map(leader -> "old server %s leads and sends no data; check its quorum port, and see its log"
+                .map(leader -> "old server %s leads and sends no data; check its id and quorum port, and see its log"
                         .formatted(leader.server().line()));
     }
 

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
  * not affected by it.
  *
  * @param leader the server that it follows or votes for
- * @param voters of its configuration; empty for ZooKeeper 3.4, which does not send one
+ * @param config its configuration; empty for ZooKeeper 3.4, which does not send one
  */
-record OldVote(OldState state, long leader, Optional<Set<Long>> voters) {
+record OldVote(OldState state, long leader, Optional<String> config) {
     private static final List<OldState> STATES =
             List.of(OldState.LOOKING, OldState.FOLLOWING, OldState.LEADING, OldState.OBSERVING); // by their numbers
     private static final Pattern VOTER = Pattern.compile("(?m)^server\\.(\\d{1,18})=.*:participant");
@@ -29,9 +29,12 @@ record OldVote(OldState state, long leader, Optional<Set<Long>> voters) {
     private static final int CONFIG_AT = 44;
     private static final int WITH_CONFIG = 2;
 
-    /** A notification with its length. Without a configuration servers would log each one; version 0 replaces none. */
+    /**
+     * A notification with its length. Servers log each one that has no configuration of at least two voters. They never
+     * use one of version 0.
+     */
     static byte[] question() {
-        byte[] config = "server.1=127.0.0.1:1:2:participant\nversion=0".getBytes(UTF_8);
+        byte[] config = "server.1=127.0.0.1:1:2\nserver.2=127.0.0.1:3:4\nversion=0".getBytes(UTF_8);
         int length = CONFIG_AT + config.length;
         return ByteBuffer.allocate(Integer.BYTES + length)
                 .putInt(length)
@@ -59,11 +62,21 @@ record OldVote(OldState state, long leader, Optional<Set<Long>> voters) {
                 STATES.get(state),
                 message.getLong(),
                 length > CONFIG_AT
-                        ? Optional.of(voters(new String(bytes, CONFIG_AT, length - CONFIG_AT, UTF_8)))
+                        ? Optional.of(new String(bytes, CONFIG_AT, length - CONFIG_AT, UTF_8))
                         : Optional.empty());
     }
 
-    private static Set<Long> voters(String config) {
+    Optional<Set<Long>> voters() {
+        return config.map(OldVote::votersIn);
+    }
+
+    /** Whether a quorum can be less than a majority. */
+    boolean hasGroups() {
+        return config.filter(text -> text.lines().anyMatch(line -> line.startsWith("group.")))
+                .isPresent();
+    }
+
+    private static Set<Long> votersIn(String config) {
         return VOTER.matcher(config)
                 .results()
                 .map(line -> Long.valueOf(line.group(1)))

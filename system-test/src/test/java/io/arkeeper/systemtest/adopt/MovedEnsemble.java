@@ -15,6 +15,7 @@ import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.kube.RunningProgram;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class MovedEnsemble implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
-                "-Djava.io.tmpdir=" + root,
+                "-Darkeeper.helm=" + helmLibrary(),
                 "-Dcom.marcnuri.jkube-helm.skipRemoteJar=true",
                 "-Darkeeper.chart=" + System.getProperty("arkeeper.chart"),
                 "-Darkeeper.member=" + member,
@@ -62,6 +63,17 @@ public final class MovedEnsemble implements AutoCloseable {
         line.addAll(List.of(options));
         commands.add(RunningProgram.of(line));
         return commands.getLast();
+    }
+
+    private static Path helmLibrary() {
+        Path unpacked = Path.of(System.getProperty("arkeeper.chart"), "../../cli/target/dist/native");
+        try (Stream<Path> files = Files.list(unpacked)) {
+            return files.filter(file -> file.toString().endsWith(".so"))
+                    .findAny()
+                    .orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public RunningProgram adopt(String servers, String... options) {

@@ -97,7 +97,7 @@ public final class OldEnsemble implements AutoCloseable {
                   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
                     <encoder><pattern>%d %level %msg%n</pattern></encoder>
                   </appender>
-                  <root level="WARN"><appender-ref ref="out"/></root>
+                  <root level="INFO"><appender-ref ref="out"/></root>
                 </configuration>
                 """);
         List<String> command = new ArrayList<>(List.of(
@@ -116,8 +116,7 @@ public final class OldEnsemble implements AutoCloseable {
                 id,
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                                data.resolve("server.log").toFile()))
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile()))
                         .start());
     }
 
@@ -132,6 +131,10 @@ public final class OldEnsemble implements AutoCloseable {
                     .map(Path::toString)
                     .collect(Collectors.joining(":"));
         }
+    }
+
+    public Path log(int id) {
+        return config(id).resolveSibling("server.log");
     }
 
     public boolean serves(int id) {

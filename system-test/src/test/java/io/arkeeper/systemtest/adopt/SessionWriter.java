@@ -14,7 +14,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * ZooKeeper's client with one session. It changes its ephemeral znode without a pause, and names the version that it
+ * ZooKeeper's client with one session. It changes its ephemeral znode all the time, and names the version that it
  * expects. So the next write fails once an acknowledged one is lost, or the session is.
  */
 public final class SessionWriter implements AutoCloseable {
@@ -27,6 +27,8 @@ public final class SessionWriter implements AutoCloseable {
     private final AtomicLong longestGap = new AtomicLong();
     private final Thread thread = Thread.ofPlatform().daemon().unstarted(this::run);
     private volatile Optional<Exception> failure = Optional.empty();
+
+    private volatile Duration pause = Duration.ofMillis(25);
 
     public SessionWriter(String servers) throws IOException {
         client = new ZooKeeper(servers, SESSION_MILLIS, _ -> {});
@@ -43,6 +45,7 @@ public final class SessionWriter implements AutoCloseable {
                     longestGap.accumulateAndGet(now - last, Math::max);
                     last = now;
                 }
+                Thread.sleep(pause);
             }
         } catch (KeeperException | InterruptedException | IllegalStateException e) {
             failure = Optional.of(e);
@@ -80,6 +83,10 @@ public final class SessionWriter implements AutoCloseable {
             version.set(found);
             return false;
         }
+    }
+
+    public void writeWithoutPause() {
+        pause = Duration.ZERO;
     }
 
     /** Keeps the session. */

@@ -140,14 +140,16 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
         }
     }
 
-    /**
-     * Members that lack the last transactions may be a majority. They have no leader until one with all is there. A
-     * configuration has a version once a leader has synced a quorum, or an operator has run {@code recover}.
-     */
+    /** A configuration has a version once a leader has synced a quorum, or an operator has run {@code recover}. */
+    boolean awaitsFirstLeader() {
+        return getQuorumVerifier().getVersion() == 0;
+    }
+
+    /** Members that lack the last transactions may be a majority. They have no leader until one with all is there. */
     @Override
     protected Leader makeLeader(FileTxnSnapLog files) throws IOException {
         SwitchOrder order = adoption.report().order().orElseThrow();
-        if (getQuorumVerifier().getVersion() == 0 && getCurrentEpoch() < order.epoch()) {
+        if (awaitsFirstLeader() && getCurrentEpoch() < order.epoch()) {
             throw new IOException("does not lead: waits for a member that has transaction %s of the old ensemble"
                     .formatted(Zxid.text(order.zxid())));
         }

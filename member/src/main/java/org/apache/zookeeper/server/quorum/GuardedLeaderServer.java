@@ -32,6 +32,18 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
     }
 
     @Override
+    public void loadData() throws IOException, InterruptedException {
+        if (self instanceof AdoptingPeer peer
+                && peer.awaitsFirstLeader()
+                && getZKDatabase().isInitialized()) {
+            // Clients would wait for ZooKeeper's snapshot here. The transaction log has everything.
+            setZxid(getZKDatabase().getDataTreeLastProcessedZxid());
+        } else {
+            super.loadData();
+        }
+    }
+
+    @Override
     protected void setupRequestProcessors() {
         RequestProcessor last = new FinalRequestProcessor(this);
         RequestProcessor toBeApplied = new Leader.ToBeAppliedRequestProcessor(last, getLeader());

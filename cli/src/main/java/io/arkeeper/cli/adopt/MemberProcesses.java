@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** The processes of the new members on this machine. */
-record LocalMembers(CliContext cli, ReleaseName name) {
+record MemberProcesses(CliContext cli, ReleaseName name) {
 
     /** Old servers on this machine listen on all addresses for clients and for HTTP. */
     private static final Set<String> MOVABLE_PORTS = Set.of("clientPort", "httpPort");

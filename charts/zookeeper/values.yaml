@@ -1,7 +1,7 @@
 # Values of the Arkeeper ZooKeeper chart.
 #
 # An empty value or section means its default. The chart refuses keys that are not in this file, and values that cannot
-# work. It lists all problems at once.
+# work. It lists all problems at once. It also accepts the values of Bitnami's chart: see files/other-charts.yaml.
 # README.md has a table of all values and what each one accepts. So does values.schema.json.
 
 # ---------------------------------------------------------------------------------------------------------------------
@@ -76,6 +76,10 @@ claimRetention:
 # -- Whether the data is in the pods' ephemeral storage instead of on volumes, for tests. `storage` is then its limit. A
 # container that restarts keeps its data. A pod that is deleted loses it, so deleting all pods at once loses all data.
 ephemeral: false
+
+# -- Whether a new ensemble may start empty although the release has claims or a StatefulSet of another chart. Otherwise
+# the chart refuses that, so that a swapped dependency does not leave its data behind. It deletes nothing.
+startEmpty: false
 
 # ---------------------------------------------------------------------------------------------------------------------
 # Ports, 1 to 65535, all different. A port below 1024 works only if the container runtime lets non-root processes use it.

@@ -1,252 +1,343 @@
-# Values of other ZooKeeper charts (Bitnami's, Helm's old incubator/zookeeper, and charts that include one of them), and
-# what to use in this chart: the path of a value that accepts the same, or a sentence that says what to do. PATH=VALUE is
-# only for that value, and %s stands for the value. A path also stands for all paths below it that are not listed.
+# What this chart does with the values of Bitnami's chart (up to version 13), of Helm's old incubator/zookeeper, and of
+# charts that include one of them. templates/_translate.tpl applies these rules:
+#
+#   to: PATH or [PATHS]   copy the value there; `unit` is added to a number
+#   set: {PATH: VALUE}    set these values
+#   convert: NAME         call zookeeper.convert.NAME in _conversions.tpl; `partOf: PATH` marks what it reads besides
+#   ignore: REASON        the value has no effect
+#   refuse: ADVICE        ignoring it would lose data, protection or clients; accepted if it is false
+#   unless: [PATHS]       ignore it if one of these values is set
+#
+# PATH=VALUE is the rule for one value. A path also stands for all paths below it that are not listed. Empty values are
+# ignored. env.NAME also applies to extraEnvVars, and flag.NAME to the options in jvmFlags.
 
 # Number of members and placement
-replicaCount: servers
-replicas: servers
-minServerId: remove it, members choose their ids themselves
-listenOnAllIPs: remove it, members listen on all addresses
-zooServers: remove it, members find each other by their names
-maxUnavailable=1: remove it, drains stop one member at a time by default
-maxUnavailable: "set minAvailable to the number of servers less %s"
-pdb.create: remove it, the chart always creates one
-pdb.minAvailable: minAvailable
-pdb.maxUnavailable=1: remove it, drains stop one member at a time by default
-pdb.maxUnavailable: "set minAvailable to the number of servers less %s"
-podDisruptionBudget.enabled: remove it, the chart always creates one
-podDisruptionBudget.minAvailable: minAvailable
-podDisruptionBudget.maxUnavailable=1: remove it, drains stop one member at a time by default
-podDisruptionBudget.maxUnavailable: "set minAvailable to the number of servers less %s"
-podAntiAffinityPreset: antiAffinity
-podAffinityPreset=: remove it, there is none by default
-podAffinityPreset: set affinity as Kubernetes writes it
-nodeAffinityPreset: set affinity as Kubernetes writes it, or nodeSelector
-schedulerName: "set merge: {pod: {spec: {schedulerName: %s}}}"
-updateStrategy: remove it, members restart one at a time
-rollingUpdatePartition: "set merge: {statefulSet: {spec: {updateStrategy: {rollingUpdate: {partition: %s}}}}}"
-podManagementPolicy: remove it, members start together
-revisionHistoryLimit: "set merge: {statefulSet: {spec: {revisionHistoryLimit: %s}}}"
+replicaCount: {to: servers}
+replicas: {refuse: set servers instead, unless: [replicaCount]}
+minServerId: {ignore: members choose their ids}
+listenOnAllIPs: &listen {ignore: members listen on all addresses}
+zooServers: {refuse: "members form an ensemble only with each other; remove it, and see docs/migrate.md"}
+maxUnavailable: {convert: budget}
+pdb.create: &budget {ignore: the chart always creates a PodDisruptionBudget}
+pdb.enabled: *budget
+pdb.minAvailable: {convert: budget}
+pdb.maxUnavailable: {convert: budget}
+podDisruptionBudget.enabled: *budget
+podDisruptionBudget.minAvailable: {convert: budget}
+podDisruptionBudget.maxUnavailable: {convert: budget}
+podAntiAffinityPreset: {to: antiAffinity}
+podAntiAffinityPreset=: {set: {antiAffinity: ""}}
+podAffinityPreset: {ignore: members on one node would fail together}
+nodeAffinityPreset.type: {convert: nodeAffinity}
+nodeAffinityPreset.key: {partOf: nodeAffinityPreset.type}
+nodeAffinityPreset.values: {partOf: nodeAffinityPreset.type}
+schedulerName: {to: merge.pod.spec.schedulerName}
+updateStrategy: {ignore: members restart one at a time}
+updateStrategy=OnDelete: {to: merge.statefulSet.spec.updateStrategy.type}
+updateStrategy.type=OnDelete: {to: merge.statefulSet.spec.updateStrategy.type}
+updateStrategy.rollingUpdate.partition: {to: merge.statefulSet.spec.updateStrategy.rollingUpdate.partition}
+rollingUpdatePartition: {to: merge.statefulSet.spec.updateStrategy.rollingUpdate.partition}
+podManagementPolicy: {ignore: members start together}
+revisionHistoryLimit: {to: merge.statefulSet.spec.revisionHistoryLimit}
 
-# CPU and memory
-heapSize: "set heap: %sm"
-cpu: resources.requests.cpu
-memory: resources.requests.memory
-resourcesPreset: set resources.requests.cpu, resources.requests.memory and heap
-jvmFlags: "set extraEnv: [{name: JDK_JAVA_OPTIONS, value: \"%s\"}], and heap instead of -Xmx"
+# CPU, memory and the JVM
+heapSize: {to: heap, unit: m}
+cpu: {refuse: set resources.requests.cpu instead}
+memory: {refuse: set resources.requests.memory instead}
+resourcesPreset: {refuse: "expected none, nano, micro, small, medium, large, xlarge or 2xlarge; correct it"}
+resourcesPreset=none: {ignore: it is off}
+# A preset's memory limit becomes the request. Its CPU limit would throttle heartbeats.
+resourcesPreset=nano: {convert: preset, cpu: 100m, memory: 192Mi}
+resourcesPreset=micro: {convert: preset, cpu: 250m, memory: 384Mi}
+resourcesPreset=small: {convert: preset, cpu: 500m, memory: 768Mi}
+resourcesPreset=medium: {convert: preset, cpu: 500m, memory: 1536Mi}
+resourcesPreset=large: {convert: preset, cpu: 1, memory: 3Gi}
+resourcesPreset=xlarge: {convert: preset, cpu: 1, memory: 6Gi}
+resourcesPreset=2xlarge: {convert: preset, cpu: 1, memory: 12Gi}
+jvmFlags: {convert: flags}
+flag.-Xmx: {to: heap}
+flag.-Djute.maxbuffer: {to: limits.requestBytes}
+flag.-Dzookeeper.4lw.commands.whitelist: {to: limits.words}
+flag.-Dzookeeper.globalOutstandingLimit: {to: limits.outstandingRequests}
+flag.-Dzookeeper.maxCnxns: {to: limits.connections}
+flag.-Dzookeeper.audit.enable: {to: auditLog}
+flag.-Dzookeeper.electionPortBindRetry: {ignore: members always retry}
+flag.-Dzookeeper.admin.enableServer: &http {ignore: members serve status and /metrics on httpPort}
+flag.-Djava.security.auth.login.config: &users
+  refuse: create a Secret with a key for each user and its password as the value, and set auth.users.existingSecret (docs/security.md)
+  unless: [auth.users.existingSecret, auth.kerberos.keytabSecret]
 
 # Volumes
-persistence.enabled=false: "set ephemeral: true"
-persistence.enabled: remove it, the data is on volumes by default
-persistence.size: storage
-persistence.storageClass: storageClass
-persistence.storageClassName: storageClass
-persistence.accessMode: remove it, each volume belongs to one member
-persistence.accessModes: remove it, each volume belongs to one member
-persistence.existingClaim: remove it, each member has a claim of its own
-persistence.annotations: remove it, the claims have none
-persistence.labels: remove it, the claims have the labels of the pods
-persistence.selector: remove it, the storage class chooses the volumes
-persistence.dataLogDir.size: txnLog.storage
-persistence.dataLogDir.existingClaim: remove it, each member has a claim of its own
-persistence.dataLogDir.selector: remove it, the storage class chooses the volumes
-persistentVolumeClaimRetentionPolicy.enabled: remove it, claimRetention decides what happens to the volumes
-persistentVolumeClaimRetentionPolicy.whenDeleted: claimRetention.whenDeleted
-persistentVolumeClaimRetentionPolicy.whenScaled: claimRetention.whenScaled
-storageClassName: storageClass
-dataLogDir=: remove it, the log is on the data volume by default
-dataLogDir: set txnLog.storage to the size of a volume for the log
-volumePermissions: remove it, Kubernetes sets the owner of the volumes
+persistence.enabled: &boolean {refuse: expected true or false; correct it}
+persistence.enabled=true: {set: {ephemeral: false}}
+persistence.enabled=false: {set: {ephemeral: true}}
+persistence.size: {to: storage}
+persistence.storageClass: {to: storageClass}
+persistence.storageClassName: {to: storageClass}
+persistence.accessMode: &access {ignore: each volume belongs to one member}
+persistence.accessModes: *access
+persistence.annotations: &claims {ignore: the claims have only the chart's labels}
+persistence.labels: *claims
+persistence.existingClaim: &volumes {refuse: "members would start without that data; move it with 'arkeeper adopt' (docs/migrate.md), and remove this value"}
+persistence.selector: *volumes
+persistence.dataLogDir.existingClaim: *volumes
+persistence.dataLogDir.selector: *volumes
+persistence.dataLogDir.size: {partOf: dataLogDir}
+dataLogDir: {convert: txnLog}
+persistentVolumeClaimRetentionPolicy.enabled: {convert: retention}
+persistentVolumeClaimRetentionPolicy.whenDeleted: {partOf: persistentVolumeClaimRetentionPolicy.enabled}
+persistentVolumeClaimRetentionPolicy.whenScaled: {partOf: persistentVolumeClaimRetentionPolicy.enabled}
+storageClassName: {to: storageClass}
+volumePermissions: {ignore: Kubernetes sets the owner of the volumes}
 
 # Ports and Services
-containerPorts.client: clientPort
-containerPorts.follower: serverPort
-containerPorts.election: leaderElectionPort
-containerPorts.tls: secureClientPort
-containerPorts.adminServer: remove it, members answer on httpPort
-containerPorts.metrics: remove it, members answer on httpPort
-ports.client.containerPort: clientPort
-ports.server.containerPort: serverPort
-ports.election.containerPort: leaderElectionPort
-ports: remove it, clientPort, serverPort and leaderElectionPort are the ports
-service.port: clientPort
-service.followerPort: serverPort
-service.electionPort: leaderElectionPort
-service.tlsClientPort: secureClientPort
-service.ports.client: clientPort
-service.ports.client.port: clientPort
-service.ports.client.targetPort: remove it, the Service has the port of the members
-service.ports.client.protocol: remove it, clients use TCP
-service.ports.tls: secureClientPort
-service.ports.follower: serverPort
-service.ports.election: leaderElectionPort
-service.nodePorts.client: service.nodePort
-service.nodePorts: set service.nodePort
-service.disableBaseClientPort: set tls.plaintextClients
-service.publishNotReadyAddresses: remove it, the headless Service does so
-service.sessionAffinity: "set merge: {clientService: {spec: {sessionAffinity: %s}}}"
-service.sessionAffinityConfig: set merge.clientService.spec.sessionAffinityConfig
-service.clusterIP: "set merge: {clientService: {spec: {clusterIP: %s}}}"
-service.loadBalancerIP: "set merge: {clientService: {spec: {loadBalancerIP: %s}}}"
-service.extraPorts: remove it, members have no further ports for clients
-service.headless.annotations: headlessService.annotations
-service.headless: remove it, the headless Service needs no settings but headlessService
-headless.annotations: headlessService.annotations
-headless: remove it, the headless Service needs no settings but headlessService
-clusterDomainOverride: clusterDomain
-kubernetesClusterDomain: clusterDomain
+containerPorts.client: {to: clientPort}
+containerPorts.follower: {to: serverPort}
+containerPorts.election: {to: leaderElectionPort}
+containerPorts.tls: {to: secureClientPort}
+containerPort: {to: clientPort}
+followerContainerPort: {to: serverPort}
+electionContainerPort: {to: leaderElectionPort}
+tlsContainerPort: {to: secureClientPort}
+containerPorts.adminServer: *http
+containerPorts.metrics: *http
+port: &client {convert: servicePort, to: clientPort}
+ports: &tcp {ignore: all ports are TCP ports of the members}
+ports.client.containerPort: {to: clientPort}
+ports.server.containerPort: {to: serverPort}
+ports.election.containerPort: {to: leaderElectionPort}
+service.port: *client
+service.followerPort: {to: serverPort}
+service.electionPort: {to: leaderElectionPort}
+service.tlsClientPort: &secure {convert: servicePort, to: secureClientPort}
+service.ports.client: *client
+service.ports.client.port: *client
+service.ports.client.targetPort: *tcp
+service.ports.client.protocol: *tcp
+service.ports.tls: *secure
+service.ports.follower: {to: serverPort}
+service.ports.election: {to: leaderElectionPort}
+service.nodePorts.client: {to: service.nodePort}
+service.nodePorts.tls: {to: service.nodePort}
+service.nodePorts.clientTls: {to: service.nodePort}
+service.sessionAffinity: {to: merge.clientService.spec.sessionAffinity}
+service.sessionAffinityConfig: {to: merge.clientService.spec.sessionAffinityConfig}
+service.clusterIP: {to: merge.clientService.spec.clusterIP}
+service.loadBalancerIP: {to: merge.clientService.spec.loadBalancerIP}
+service.extraPorts: {ignore: members have no further ports}
+service.publishNotReadyAddresses: &publish {ignore: the headless Service always has all members}
+service.headless.publishNotReadyAddresses: *publish
+service.headless.annotations: {to: headlessService.annotations}
+service.headless.servicenameOverride: {convert: headlessName}
+headless.annotations: {to: headlessService.annotations}
+headless.publishNotReadyAddresses: *publish
+clusterDomainOverride: {to: clusterDomain}
+kubernetesClusterDomain: {to: clusterDomain}
 
 # Settings of ZooKeeper
-tickTime: tickTimeMs
-initLimit: initTicks
-syncLimit: syncTicks
-maxClientCnxns: clientCnxns
-autopurge.snapRetainCount: snapRetain
-autopurge.purgeInterval: purgeHours
-snapCount: "set extraConfig: {snapCount: %s}"
-preAllocSize: "set extraConfig: {preAllocSize: %s}"
-maxSessionTimeout: "set extraConfig: {maxSessionTimeout: %s}"
-minSessionTimeout: "set extraConfig: {minSessionTimeout: %s}"
-fourlwCommandsWhitelist: limits.words
-configuration=: remove it, extraConfig takes keys of zoo.cfg
-configuration: set extraConfig to its keys of zoo.cfg
-config: set extraConfig to its keys of zoo.cfg
-existingConfigmap=: remove it, extraConfig takes keys of zoo.cfg
-existingConfigmap: set extraConfig to its keys of zoo.cfg
-jobs.chroots.config.create: chroots
-jobs: remove it, the leader creates the paths in chroots
+tickTime: {to: tickTimeMs}
+initLimit: {to: initTicks}
+syncLimit: {to: syncTicks}
+maxClientCnxns: {to: clientCnxns}
+autopurge.snapRetainCount: {to: snapRetain}
+autopurge.purgeInterval: {to: purgeHours}
+snapCount: {to: extraConfig.snapCount}
+preAllocSize: {to: extraConfig.preAllocSize}
+maxSessionTimeout: {to: extraConfig.maxSessionTimeout}
+minSessionTimeout: {to: extraConfig.minSessionTimeout}
+fourlwCommandsWhitelist: {to: limits.words}
+configuration: &config {refuse: "members write their own zoo.cfg; put its keys into extraConfig, and remove this value"}
+config: *config
+existingConfigmap: *config
+jobs: {ignore: the leader creates the paths in chroots}
+jobs.chroots.config.create: {to: chroots}
 
 # Users and certificates
-allowAnonymousLogin=false: set auth.users.existingSecret to a Secret with the users and their passwords, and auth.required
-allowAnonymousLogin: remove it, clients need not log in by default
-auth.enabled=false: remove it, clients need not log in by default
-auth.enabled: set auth.users.existingSecret to a Secret with the users and their passwords
-auth.existingSecret: auth.users.existingSecret
-auth.clientUser: set auth.users.existingSecret to a Secret with the users and their passwords
-auth.clientPassword: set auth.users.existingSecret to a Secret with the users and their passwords
-auth.serverUsers: set auth.users.existingSecret to a Secret with the users and their passwords
-auth.serverPasswords: set auth.users.existingSecret to a Secret with the users and their passwords
-auth.client.enabled=false: remove it, clients need not log in by default
-auth.client.enabled: auth.required
-auth.client.existingSecret: auth.users.existingSecret
-auth.client: set auth.users.existingSecret to a Secret with the users and their passwords
-auth.quorum.enabled=false: remove it, members need not log in by default
-auth.quorum.enabled: set auth.quorum.existingSecret to a Secret with the members' user and its password
-auth.quorum.learnerUser: auth.quorum.user
-auth.quorum.learnerPassword: set auth.quorum.existingSecret to a Secret with the members' user and its password
-auth.quorum.serverUsers: set auth.quorum.existingSecret to a Secret with the members' user and its password
-auth.quorum.serverPasswords: set auth.quorum.existingSecret to a Secret with the members' user and its password
-tls.client.enabled: tls.enabled
-tls.client.autoGenerated: tls.selfSigned
-tls.client.existingSecret: tls.existingSecret
-tls.client.auth: tls.clientAuth
-tls.client: remove it, tls.existingSecret names a Secret with tls.crt, tls.key and ca.crt, which needs neither keystore nor password
-tls.quorum.enabled: tls.enabled
-tls.quorum.autoGenerated: tls.selfSigned
-tls.quorum.existingSecret: tls.existingSecret
-tls.quorum: remove it, tls.existingSecret names a Secret with tls.crt, tls.key and ca.crt, which needs neither keystore nor password
-tls.resources: remove it, there is no other container for it
-tls.resourcesPreset: remove it, there is no other container for it
+allowAnonymousLogin: {ignore: auth.required decides whether clients must log in}
+allowAnonymousLogin=false: &required {refuse: set auth.users.existingSecret and auth.required (docs/security.md), unless: [auth.required]}
+auth.enabled: *users
+auth.existingSecret: &passwords {ignore: users and passwords come only from auth.users and auth.quorum}
+auth.clientUser: *passwords
+auth.clientPassword: *passwords
+auth.serverUsers: *passwords
+auth.serverPasswords: *passwords
+auth.client.enabled: *users
+auth.client.existingSecret: *passwords
+auth.client.clientUser: *passwords
+auth.client.clientPassword: *passwords
+auth.client.serverUsers: *passwords
+auth.client.serverPasswords: *passwords
+auth.quorum.enabled: {refuse: "members need a Secret with other keys than Bitnami's; set this value to false, and auth.quorum.existingSecret to a Secret whose key member has the password (docs/security.md)"}
+auth.quorum.learnerUser: *passwords
+auth.quorum.learnerPassword: *passwords
+auth.quorum.serverUsers: *passwords
+auth.quorum.serverPasswords: *passwords
+usePasswordFiles: *passwords
+tls.client.enabled: {convert: tls, unless: [tls.enabled]}
+tls.client.autoGenerated: {partOf: tls.client.enabled}
+tls.client.auth: {partOf: tls.client.enabled}
+tls.quorum.enabled: {convert: tls, unless: [tls.enabled]}
+tls.quorum.autoGenerated: {partOf: tls.quorum.enabled}
+tls.quorum.auth: {ignore: members with TLS always check each other's certificates}
+service.disableBaseClientPort: {partOf: tls.client.enabled}
+service.tls.client_port: *secure
+service.tls.client_enable: &certificates
+  refuse: members read no Java keystores; set tls.enabled, and tls.existingSecret to a Secret with tls.crt, tls.key and ca.crt (docs/security.md)
+  unless: [tls.enabled]
+service.tls.quorum_enable: *certificates
+service.tls: &keystores {ignore: members read no Java keystores}
+tls.resources: *keystores
+tls.resourcesPreset: *keystores
+tls.client.existingSecret: *keystores
+tls.client.existingSecretKeystoreKey: *keystores
+tls.client.existingSecretTruststoreKey: *keystores
+tls.client.keystorePath: *keystores
+tls.client.truststorePath: *keystores
+tls.client.passwordsSecretName: *keystores
+tls.client.passwordsSecretKeystoreKey: *keystores
+tls.client.passwordsSecretTruststoreKey: *keystores
+tls.client.keystorePassword: *keystores
+tls.client.truststorePassword: *keystores
+tls.quorum.existingSecret: *keystores
+tls.quorum.existingSecretKeystoreKey: *keystores
+tls.quorum.existingSecretTruststoreKey: *keystores
+tls.quorum.keystorePath: *keystores
+tls.quorum.truststorePath: *keystores
+tls.quorum.passwordsSecretName: *keystores
+tls.quorum.passwordsSecretKeystoreKey: *keystores
+tls.quorum.passwordsSecretTruststoreKey: *keystores
+tls.quorum.keystorePassword: *keystores
+tls.quorum.truststorePassword: *keystores
+
+# Environment variables
+extraEnvVars: {convert: variables}
+extraEnvVarsCM: &variables {refuse: "the chart cannot see these variables; put them into extraEnvVars, and remove this value"}
+extraEnvVarsSecret: *variables
+env: {convert: variables}
+env.ZK_HEAP_SIZE: {to: heap}
+env.ZK_LOG_LEVEL: {to: logLevel}
+env.ZK_TICK_TIME: {to: tickTimeMs}
+env.ZK_INIT_LIMIT: {to: initTicks}
+env.ZK_SYNC_LIMIT: {to: syncTicks}
+env.ZK_MAX_CLIENT_CNXNS: {to: clientCnxns}
+env.ZK_SNAP_RETAIN_COUNT: {to: snapRetain}
+env.ZK_PURGE_INTERVAL: {to: purgeHours}
+env.ZOO_HEAP_SIZE: {to: heap, unit: m}
+env.ZOO_LOG_LEVEL: {to: logLevel}
+env.ZOO_PORT: {to: clientPort}
+env.ZOO_TICK_TIME: {to: tickTimeMs}
+env.ZOO_INIT_LIMIT: {to: initTicks}
+env.ZOO_SYNC_LIMIT: {to: syncTicks}
+env.ZOO_MAX_CLIENT_CNXNS: {to: clientCnxns}
+env.ZOO_MAX_CNXNS: {to: limits.connections}
+env.ZOO_MAX_SESSION_TIMEOUT: {to: extraConfig.maxSessionTimeout}
+env.ZOO_AUTOPURGE_SNAPRETAINCOUNT: {to: snapRetain}
+env.ZOO_AUTOPURGE_RETAIN_COUNT: {to: snapRetain}
+env.ZOO_AUTOPURGE_PURGEINTERVAL: {to: purgeHours}
+env.ZOO_AUTOPURGE_INTERVAL: {to: purgeHours}
+env.ZOO_4LW_COMMANDS_WHITELIST: {to: limits.words}
+env.ZOO_STANDALONE_ENABLED: {ignore: a single server can always grow}
+env.ZOO_LISTEN_ALLIPS_ENABLED: *listen
+env.ZOO_ENABLE_ADMIN_SERVER: *http
+env.ZOO_ENABLE_AUTH: *users
+env.ALLOW_ANONYMOUS_LOGIN=false: *required
+env.JMXAUTH: *http
+env.JMXDISABLE: *http
+env.JMXPORT: *http
+env.JMXSSL: *http
+env.JVMFLAGS: {convert: flags}
+env.SERVER_JVMFLAGS: {convert: flags}
 
 # Pods
-image.pullPolicy: imagePullPolicy
-image.pullSecrets: imagePullSecrets
-image.debug=false: "remove it, logLevel: DEBUG would do so"
-image.debug: "set logLevel: DEBUG"
-extraEnvVars: extraEnv
-extraEnvVarsCM: "set merge: {container: {envFrom: [{configMapRef: {name: %s}}]}}"
-extraEnvVarsSecret: "set merge: {container: {envFrom: [{secretRef: {name: %s}}]}}"
-env.ZK_HEAP_SIZE: heap
-env.ZK_LOG_LEVEL: logLevel
-env.ZK_TICK_TIME: tickTimeMs
-env.ZK_INIT_LIMIT: initTicks
-env.ZK_SYNC_LIMIT: syncTicks
-env.ZK_MAX_CLIENT_CNXNS: clientCnxns
-env.ZK_SNAP_RETAIN_COUNT: snapRetain
-env.ZK_PURGE_INTERVAL: purgeHours
-env.ZOO_PORT: clientPort
-env.ZOO_TICK_TIME: tickTimeMs
-env.ZOO_INIT_LIMIT: initTicks
-env.ZOO_SYNC_LIMIT: syncTicks
-env.ZOO_MAX_CLIENT_CNXNS: clientCnxns
-env.ZOO_AUTOPURGE_SNAPRETAINCOUNT: snapRetain
-env.ZOO_AUTOPURGE_PURGEINTERVAL: purgeHours
-env.ZOO_4LW_COMMANDS_WHITELIST: limits.words
-env.ZOO_STANDALONE_ENABLED: remove it, a single server can always grow
-env.JMXAUTH: remove it, metrics are on httpPort
-env.JMXDISABLE: remove it, metrics are on httpPort
-env.JMXPORT: remove it, metrics are on httpPort
-env.JMXSSL: remove it, metrics are on httpPort
-env.JVMFLAGS: "set extraEnv: [{name: JDK_JAVA_OPTIONS, value: \"%s\"}], and heap instead of -Xmx"
-env.SERVER_JVMFLAGS: "set extraEnv: [{name: JDK_JAVA_OPTIONS, value: \"%s\"}], and heap instead of -Xmx"
-env: extraEnv
-secrets: set extraVolumes and extraVolumeMounts, or extraEnv with valueFrom
-command: remove it, the image starts the member
-args: remove it, the image starts the member
-pod.labels: podLabels
-pod.annotations: podAnnotations
-commonLabels: set podLabels, service.labels and headlessService.labels
-commonAnnotations: set podAnnotations, service.annotations and headlessService.annotations
-securityContext: remove it, or set merge.pod.spec.securityContext
-podSecurityContext: remove it, or set merge.pod.spec.securityContext
-containerSecurityContext: remove it, or set merge.container.securityContext
-serviceAccountName: serviceAccount.name
-serviceAccount.automountServiceAccountToken: rbac.create
-automountServiceAccountToken: rbac.create
-livenessProbe.initialDelaySeconds: probeInitialDelaySeconds
-livenessProbe.timeoutSeconds: probeTimeoutSeconds
-livenessProbe.enabled: remove it, members are always probed
-livenessProbe.successThreshold: remove it, one answer is enough
-livenessProbe.probeCommandTimeout: probeTimeoutSeconds
-livenessProbe.useAdmin: remove it, members answer on httpPort
-readinessProbe.initialDelaySeconds: remove it, readiness does not wait
-readinessProbe.timeoutSeconds: probeTimeoutSeconds
-readinessProbe.enabled: remove it, members are always probed
-readinessProbe.successThreshold: remove it, one answer is enough
-readinessProbe.probeCommandTimeout: probeTimeoutSeconds
-readinessProbe.useAdmin: remove it, members answer on httpPort
-startupProbe.initialDelaySeconds: remove it, the first probe starts at once
-startupProbe.timeoutSeconds: probeTimeoutSeconds
-startupProbe.successThreshold: remove it, one answer is enough
-startupProbe.probeCommandTimeout: probeTimeoutSeconds
-customLivenessProbe: remove it, or set merge.container.livenessProbe
-customReadinessProbe: remove it, or set merge.container.readinessProbe
-customStartupProbe: remove it, or set merge.container.startupProbe
-lifecycleHooks: remove it, or set merge.container.lifecycle
-initContainers: set merge.pod.spec.initContainers
-sidecars: "set merge.pod.spec.initContainers, with restartPolicy: Always for each"
-enableServiceLinks: remove it, it is always off
-dnsPolicy: "set merge: {pod: {spec: {dnsPolicy: %s}}}"
-dnsConfig: remove it, or set merge.pod.spec.dnsConfig
-diagnosticMode: remove it, use kubectl debug for a running pod
+image.pullPolicy: {to: imagePullPolicy}
+image.PullPolicy: {to: imagePullPolicy} # as the charts of Pinot and incubator/kafka spell it
+image.pullSecrets: {to: imagePullSecrets}
+image.debug: &log {ignore: logLevel decides what members log}
+log4jProp: *log
+secrets: {refuse: "set extraVolumes and extraVolumeMounts, or extraEnv with valueFrom, and remove this value"}
+command: &command {refuse: the image starts the member itself; remove this value}
+command=/scripts/setup.sh: &start {ignore: the image starts the member itself}
+command=/bin/bash -xec /config-scripts/run: *start
+args: *command
+diagnosticMode: *start
+diagnosticMode.enabled: {refuse: "members would run and change their data; set it to false, and use 'kubectl debug'"}
+pod.labels: {to: podLabels}
+pod.annotations: {to: podAnnotations}
+commonLabels: {to: [podLabels, service.labels, headlessService.labels]}
+commonAnnotations: {to: [podAnnotations, service.annotations, headlessService.annotations]}
+securityContext: &restricted {ignore: pods meet the Pod Security Standard "restricted"; `merge` changes their security context}
+podSecurityContext: *restricted
+containerSecurityContext: *restricted
+podSecurityContext.enabled=false: &anyUser
+  set:
+    merge.pod.spec.securityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}
+    merge.test.spec.securityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}
+securityContext.enabled=false: *anyUser
+serviceAccountName: {refuse: set serviceAccount.name instead}
+serviceAccount.automountServiceAccountToken: &token {ignore: rbac.create decides whether pods have a token}
+automountServiceAccountToken: *token
+livenessProbe.initialDelaySeconds: {to: probeInitialDelaySeconds}
+livenessProbe.timeoutSeconds: {to: probeTimeoutSeconds}
+readinessProbe.timeoutSeconds: {to: probeTimeoutSeconds}
+livenessProbe.enabled: &probes {ignore: members have HTTP probes of their own}
+livenessProbe.successThreshold: *probes
+livenessProbe.probeCommandTimeout: *probes
+livenessProbe.useAdmin: *probes
+readinessProbe.enabled: *probes
+readinessProbe.initialDelaySeconds: *probes
+readinessProbe.successThreshold: *probes
+readinessProbe.probeCommandTimeout: *probes
+readinessProbe.useAdmin: *probes
+startupProbe.initialDelaySeconds: *probes
+startupProbe.timeoutSeconds: *probes
+startupProbe.successThreshold: *probes
+startupProbe.probeCommandTimeout: *probes
+customLivenessProbe: *probes
+customReadinessProbe: *probes
+customStartupProbe: *probes
+lifecycleHooks: {refuse: "the image has other programs and paths; adapt the hooks, and move them to merge.container.lifecycle"}
+initContainers: {refuse: "the pods have other volumes and paths; adapt the containers, and move them to merge.pod.spec.initContainers"}
+sidecars: {refuse: "the pods have other volumes and paths; adapt the containers, and move them to merge.pod.spec.initContainers with restartPolicy: Always"}
+enableServiceLinks: {ignore: Service links are always off}
+dnsPolicy: {to: merge.pod.spec.dnsPolicy}
+dnsConfig: {to: merge.pod.spec.dnsConfig}
 
 # Monitoring and network
-metrics.enabled: remove it, each member answers /metrics on httpPort
-metrics.containerPort: remove it, each member answers /metrics on httpPort
-metrics.service: remove it, each member answers /metrics on httpPort
-metrics.serviceMonitor.enabled: serviceMonitor.enabled
-metrics.serviceMonitor.interval: serviceMonitor.interval
-metrics.serviceMonitor.scrapeTimeout: serviceMonitor.scrapeTimeout
-metrics.serviceMonitor.additionalLabels: serviceMonitor.labels
-metrics.serviceMonitor.labels: serviceMonitor.labels
-metrics.serviceMonitor: remove it, or set merge.serviceMonitor
-metrics.podMonitor.enabled: podMonitor.enabled
-metrics.podMonitor: remove it, or set merge.podMonitor
-metrics.prometheusRule: remove it, and apply the rules separately
-metrics: remove it, each member answers /metrics on httpPort
-prometheus.serviceMonitor.enabled: serviceMonitor.enabled
-prometheus.podMonitor.enabled: podMonitor.enabled
-prometheus: remove it, each member answers /metrics on httpPort
-exporters: remove it, each member answers /metrics on httpPort
-networkPolicy.allowExternal: set networkPolicy.clients to the pods that may connect
-networkPolicy.allowExternalEgress=true: remove it, members may connect to everything by default
-networkPolicy.allowExternalEgress: "set networkPolicy.egress: true"
-networkPolicy.extraIngress: set merge.networkPolicy.spec.ingress
-networkPolicy.extraEgress: set merge.networkPolicy.spec.egress
-networkPolicy.ingressNSMatchLabels: set networkPolicy.clients to the pods that may connect
-networkPolicy.ingressNSPodMatchLabels: set networkPolicy.clients to the pods that may connect
+metrics: *http
+metrics.enabled=true: {convert: metrics}
+metrics.serviceMonitor: {ignore: merge.serviceMonitor has the other fields of the ServiceMonitor}
+metrics.serviceMonitor.enabled: {partOf: metrics.enabled}
+metrics.serviceMonitor.interval: {to: serviceMonitor.interval}
+metrics.serviceMonitor.scrapeTimeout: {to: serviceMonitor.scrapeTimeout}
+metrics.serviceMonitor.additionalLabels: {to: serviceMonitor.labels}
+metrics.serviceMonitor.labels: {to: serviceMonitor.labels}
+metrics.serviceMonitor.selector: {to: serviceMonitor.labels}
+metrics.podMonitor.enabled: {to: podMonitor.enabled}
+metrics.prometheusRule: {ignore: the chart creates no PrometheusRule; apply your rules separately}
+prometheus: *http
+prometheus.serviceMonitor.enabled: {to: serviceMonitor.enabled}
+prometheus.podMonitor.enabled: {to: podMonitor.enabled}
+exporters: *http
+networkPolicy.allowExternal: *boolean
+networkPolicy.allowExternal=true: &open {ignore: it is the default}
+networkPolicy.allowExternal=false: {convert: clients}
+networkPolicy.ingressNSMatchLabels: {partOf: networkPolicy.allowExternal}
+networkPolicy.ingressNSPodMatchLabels: {partOf: networkPolicy.allowExternal}
+networkPolicy.allowExternalEgress: *boolean
+networkPolicy.allowExternalEgress=true: *open
+networkPolicy.allowExternalEgress=false: {convert: egress}
+networkPolicy.extraIngress: &rules {refuse: "put these rules into a NetworkPolicy of your own, and remove this value"}
+networkPolicy.extraEgress: *rules
 
 # The release
-extraDeploy: remove it, and apply these objects separately
-namespaceOverride: remove it, and install the release with --namespace
-kubeVersion: remove it, Helm asks the cluster
+extraDeploy: {refuse: "apply these objects separately, and remove this value"}
+namespaceOverride: {convert: namespace}
+zookeeper: {refuse: "these are the values of a parent chart; give only those below zookeeper, without that key"}
+kubeVersion: {ignore: Helm asks the cluster}
+common: {ignore: it belongs to Bitnami's library chart}
+name: &parent {ignore: only a parent chart reads it}
+host: *parent
+hosts: *parent
+url: *parent
+urlOverride: *parent
+external: *parent

@@ -7,9 +7,15 @@ true
 {{- end -}}
 {{- end -}}
 
+{{- define "zookeeper.isOpenShift" -}}
+{{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" -}}
+true
+{{- end -}}
+{{- end -}}
+
 {{/*
-An object in the cluster, as JSON; {} if it does not exist or there is no cluster. Use it only for objects that the
-chart renders: Helm itself reads these, so users need no additional rights.
+An object in the cluster, as JSON; {} if it does not exist or there is no cluster. An empty name lists all, as `items`.
+Helm itself reads the objects that the chart renders; for any other, users need additional rights.
 Usage: {{ include "zookeeper.inCluster" (list . "v1" "Secret" "myzk-zookeeper-tls") | fromJson }}
 */}}
 {{- define "zookeeper.inCluster" -}}

@@ -3,7 +3,7 @@ The member's container.
 */}}
 {{- define "zookeeper.container" -}}
 name: zookeeper
-image: {{ include "zookeeper.image" . | quote }}
+image: {{ include "arkeeper.image" . | quote }}
 imagePullPolicy: {{ .Values.imagePullPolicy }}
 args:
   - -Xms{{ .Values.heap }}

@@ -9,7 +9,7 @@ Usage: {{- with include "zookeeper.ensembleLabel" . }} {{- . | nindent 4 }} {{- 
 */}}
 {{- define "zookeeper.ensembleLabel" -}}
 {{- if or (include "zookeeper.alikeEnsembles" .) (and .Values.fullnameOverride (not .Chart.IsRoot)) -}}
-arkeeper.io/ensemble: {{ include "zookeeper.fullname" . | quote }}
+arkeeper.io/ensemble: {{ include "arkeeper.fullname" . | quote }}
 {{- end -}}
 {{- end -}}
 
@@ -19,8 +19,8 @@ Records an ensemble for the other ensembles of the release. Charts do not see ea
 */}}
 {{- define "zookeeper.noteEnsemble" -}}
 {{- $noted := default dict (get .Release "arkeeperEnsembles") -}}
-{{- $name := include "zookeeper.name" . -}}
-{{- $alike := append (default list (get $noted $name)) (include "zookeeper.fullname" .) | uniq -}}
+{{- $name := include "arkeeper.name" . -}}
+{{- $alike := append (default list (get $noted $name)) (include "arkeeper.fullname" .) | uniq -}}
 {{- $_ := set .Release "arkeeperEnsembles" (set $noted $name $alike) -}}
 {{- end -}}
 
@@ -30,7 +30,7 @@ by spaces.
 */}}
 {{- define "zookeeper.alikeEnsembles" -}}
 {{- $noted := default dict (get .Release "arkeeperEnsembles") -}}
-{{- without (default list (get $noted (include "zookeeper.name" .))) (include "zookeeper.fullname" .) | join " " -}}
+{{- without (default list (get $noted (include "arkeeper.name" .))) (include "arkeeper.fullname" .) | join " " -}}
 {{- end -}}
 
 {{/*
@@ -39,7 +39,7 @@ empty until all running pods have the label, because a Service whose selector ma
 adds the label to the pods, the next one to the selectors.
 */}}
 {{- define "zookeeper.selectedEnsemble" -}}
-{{- if and (include "zookeeper.alikeEnsembles" .) (include "zookeeper.podsNameEnsemble" (list . (include "zookeeper.fullname" .))) -}}
+{{- if and (include "zookeeper.alikeEnsembles" .) (include "zookeeper.podsNameEnsemble" (list . (include "arkeeper.fullname" .))) -}}
 {{- include "zookeeper.ensembleLabel" . -}}
 {{- end -}}
 {{- end -}}

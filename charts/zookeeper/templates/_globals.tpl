@@ -35,6 +35,20 @@ bundle push` writes the latter, because it reaches this chart whatever name a pa
 {{- end -}}
 
 {{/*
+`arkeeper bundle push` adds files/registry.yaml to a copy of the chart. It names the pushed image, which replaces the
+default one in place. Values that name another registry, repository or version win.
+*/}}
+{{- define "zookeeper.pushedImage" -}}
+{{- with dig "global" "arkeeper" dict (fromYaml (.Files.Get "files/registry.yaml")) -}}
+{{- $image := $.Values.image -}}
+{{- if and (eq $image.repository $.generated.defaults.image.repository) (has $image.registry (list "" .image.registry)) -}}
+{{- $_ := mergeOverwrite $image (ternary .image (omit .image "digest") (not (or $image.tag $image.digest))) -}}
+{{- end -}}
+{{- $_ := set $.Values "imagePullSecrets" (concat $.Values.imagePullSecrets (default list .imagePullSecrets) | uniq) -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
 Puts the pull secrets of global.imagePullSecrets and global.arkeeper.imagePullSecrets, names or {name: NAME}, before the
 chart's own.
 */}}
@@ -60,9 +74,9 @@ chart's own.
 {{/*
 The storage class of a claim: its name, "-" for no class, or empty for the cluster's default. Kubernetes cannot change
 the class in an existing StatefulSet, so an upgrade keeps the existing class if only `global` asks for another one.
-Usage: {{ include "zookeeper.storageClass" (dict "root" . "claim" "datadir" "own" .Values.storageClass) }}
+Usage: {{ include "arkeeper.storageClass" (dict "root" . "claim" "datadir" "own" .Values.storageClass) }}
 */}}
-{{- define "zookeeper.storageClass" -}}
+{{- define "arkeeper.storageClass" -}}
 {{- $global := fromJson (include "zookeeper.global" .root) -}}
 {{- $class := $global.storageClass | default .own | default $global.defaultStorageClass | default "" -}}
 {{- if and (ne $class .own) .root.Release.IsUpgrade -}}

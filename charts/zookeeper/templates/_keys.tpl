@@ -1,69 +1,39 @@
 {{/*
-The sentence for an unknown key. If another chart has the key, it names the value to use instead, otherwise the most
-similar key. Takes its path and value, the path of its parent, its key there, and the keys known there.
-*/}}
-{{- define "zookeeper.problems.unknownKey" -}}
-{{- $others := fromYaml (.root.Files.Get "files/other-charts.yaml") -}}
-{{- $sentences := include "zookeeper.problems.otherChart" (dict "path" .path "value" .value "others" $others) -}}
-{{- if $sentences -}}
-{{- $sentences -}}
-{{- else }}
-{{ include "zookeeper.problems.misspelt" . }}
-{{- end -}}
-{{- end -}}
-
-{{/*
-The sentences for a value of another chart and all values below it; empty if no other chart has it.
-*/}}
-{{- define "zookeeper.problems.otherChart" -}}
-{{- $below := false -}}
-{{- range $path, $_ := .others -}}
-{{- $below = or $below (hasPrefix (printf "%s." $.path) $path) -}}
-{{- end -}}
-{{- if and $below (kindIs "map" .value) .value -}}
-{{- range $key := sortAlpha (keys .value) -}}
-{{- $path := printf "%s.%s" $.path $key -}}
-{{- $sentences := include "zookeeper.problems.otherChart" (dict "path" $path "value" (get $.value $key) "others" $.others) -}}
-{{- if $sentences -}}
-{{- $sentences -}}
-{{- else }}
-{{ $path }} is not a value of this chart; remove it
-{{- end -}}
-{{- end -}}
-{{- else -}}
-{{- $path := .path -}}
-{{- range until (len (splitList "." .path)) -}}
-{{- if not (hasKey $.others $path) -}}
-{{- $path = join "." (initial (splitList "." $path)) -}}
-{{- end -}}
-{{- end -}}
-{{- $shown := ternary "" (include "zookeeper.shown" .value) (or (kindIs "invalid" .value) (eq (toString .value) "")) -}}
-{{- $ours := get .others (printf "%s=%s" .path $shown) | default (get .others $path) -}}
-{{- if and (contains "%s" $ours) (not $shown) -}}
-{{- $ours = "remove it, because it is empty" -}}
-{{- end -}}
-{{- if $ours }}
-{{ if regexMatch "^(set|remove) " $ours -}}
-{{ .path }} is not a value of this chart; {{ $ours | replace "%s" $shown }}
-{{- else -}}
-{{ $path }} is not a value of this chart; set {{ $ours }} instead
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{/*
-The sentence for a key that no chart has. A similar key differs in at most a third of the letters, or begins with the
-unknown key: servr→servers, repo→repository.
+The sentence for an unknown key. Takes root, its path, the path of its parent, its key there, and the keys known there.
 */}}
 {{- define "zookeeper.problems.misspelt" -}}
+{{- with include "zookeeper.nearestKey" . -}}
+unknown value '{{ $.path }}': did you mean '{{ join "." (compact (list $.parent .)) }}'?
+{{- else -}}
+{{ .path }} is not a value of this chart; remove it ('helm show values' lists all values)
+{{- end -}}
+{{- end -}}
+
+{{/*
+The most similar key of this chart, or else of files/other-charts.yaml; empty if there is none. Takes the same.
+*/}}
+{{- define "zookeeper.nearestKey" -}}
+{{- $prefix := print "\n" .parent (ternary "" "." (empty .parent)) -}}
+{{- $others := list -}}
+{{- range regexFindAll (print (regexQuoteMeta $prefix) "\\w+") .root.translation.table -1 | uniq -}}
+{{- $others = append $others (trimPrefix $prefix .) -}}
+{{- end -}}
+{{- or (include "zookeeper.similarKey" .) (include "zookeeper.similarKey" (dict "key" .key "known" $others)) -}}
+{{- end -}}
+
+{{/*
+A similar key differs in at most a third of the letters, or begins with the unknown key: servr→servers, repo→repository.
+*/}}
+{{- define "zookeeper.similarKey" -}}
 {{- $nearest := "" -}}
 {{- $distance := add1 (div (add (len .key) 1) 3) -}}
 {{- range $candidate := sortAlpha .known -}}
+{{- if lt (max (sub (len $.key) (len $candidate)) (sub (len $candidate) (len $.key))) $distance -}}
 {{- $found := int64 (include "zookeeper.editDistance" (dict "from" $.key "to" $candidate)) -}}
 {{- if lt $found $distance -}}
 {{- $nearest = $candidate -}}
 {{- $distance = $found -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 {{- range $candidate := sortAlpha .known -}}
@@ -71,11 +41,7 @@ unknown key: servr→servers, repo→repository.
 {{- $nearest = $candidate -}}
 {{- end -}}
 {{- end -}}
-{{- if $nearest -}}
-unknown value '{{ .path }}': did you mean '{{ join "." (compact (list .parent $nearest)) }}'?
-{{- else -}}
-{{ .path }} is not a value of this chart; remove it ('helm show values' lists all values)
-{{- end -}}
+{{- $nearest -}}
 {{- end -}}
 
 {{/*

@@ -1,10 +1,10 @@
 {{/*
 Labels that select only this ensemble's voting members, or its observers if the context is theirs. A StatefulSet's
 selector cannot change, so it has no label that differs between versions of the chart.
-Usage: matchLabels: {{- include "zookeeper.selectorLabels" . | nindent 6 }}
+Usage: matchLabels: {{- include "arkeeper.selectorLabels" . | nindent 6 }}
 */}}
-{{- define "zookeeper.selectorLabels" -}}
-app.kubernetes.io/name: {{ include "zookeeper.name" . | quote }}
+{{- define "arkeeper.selectorLabels" -}}
+app.kubernetes.io/name: {{ include "arkeeper.name" . | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: {{ ternary "observer" "server" (hasKey . "observer") }}
 {{- end -}}
@@ -15,7 +15,7 @@ the chart have them, so that old and new pods find each other during an upgrade.
 Usage: selector: {{- include "zookeeper.memberLabels" . | nindent 4 }}
 */}}
 {{- define "zookeeper.memberLabels" -}}
-app.kubernetes.io/name: {{ include "zookeeper.name" . | quote }}
+app.kubernetes.io/name: {{ include "arkeeper.name" . | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app: zookeeper
 {{- with include "zookeeper.selectedEnsemble" . }}
@@ -29,7 +29,7 @@ selector can change, unlike a StatefulSet's.
 Usage: matchLabels: {{- include "zookeeper.countedLabels" . | nindent 6 }}
 */}}
 {{- define "zookeeper.countedLabels" -}}
-{{ include "zookeeper.selectorLabels" . }}
+{{ include "arkeeper.selectorLabels" . }}
 {{- with include "zookeeper.selectedEnsemble" . }}
 {{ . }}
 {{- end }}
@@ -39,7 +39,7 @@ Usage: matchLabels: {{- include "zookeeper.countedLabels" . | nindent 6 }}
 Labels of the pod of `helm test`. It is not a member, so it has no label `app`.
 */}}
 {{- define "zookeeper.testLabels" -}}
-app.kubernetes.io/name: {{ include "zookeeper.name" . | quote }}
+app.kubernetes.io/name: {{ include "arkeeper.name" . | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: test
 {{- with include "zookeeper.ensembleLabel" . }}
@@ -54,14 +54,14 @@ Usage: labels: {{- include "zookeeper.podLabels" . | nindent 8 }}
 */}}
 {{- define "zookeeper.podLabels" -}}
 app: zookeeper
-{{ include "zookeeper.selectorLabels" . }}
+{{ include "arkeeper.selectorLabels" . }}
 {{- end -}}
 
 {{/*
 Labels of the objects.
-Usage: labels: {{- include "zookeeper.labels" . | nindent 4 }}
+Usage: labels: {{- include "arkeeper.labels" . | nindent 4 }}
 */}}
-{{- define "zookeeper.labels" -}}
+{{- define "arkeeper.labels" -}}
 {{ include "zookeeper.podLabels" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}

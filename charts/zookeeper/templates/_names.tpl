@@ -1,20 +1,20 @@
 {{/*
 The name on which the objects' names are based: the chart's name, its alias in a parent chart, or nameOverride.
-Usage: app.kubernetes.io/name: {{ include "zookeeper.name" . }}
+Usage: app.kubernetes.io/name: {{ include "arkeeper.name" . }}
   nothing set→zookeeper, nameOverride=zk→zk
 */}}
-{{- define "zookeeper.name" -}}
+{{- define "arkeeper.name" -}}
 {{- default .Chart.Name .Values.nameOverride -}}
 {{- end -}}
 
 {{/*
 Name of the StatefulSet, the client Service, the PodDisruptionBudget and the ConfigMap. It is never truncated, because
 two releases with the same truncated name would share their volumes; validate.yaml refuses a name that is too long.
-Usage: name: {{ include "zookeeper.fullname" . }}
+Usage: name: {{ include "arkeeper.fullname" . }}
   release myzk→myzk-zookeeper, release zookeeper→zookeeper, fullnameOverride=coordination→coordination
 */}}
-{{- define "zookeeper.fullname" -}}
-{{- $name := include "zookeeper.name" . -}}
+{{- define "arkeeper.fullname" -}}
+{{- $name := include "arkeeper.name" . -}}
 {{- if .Values.fullnameOverride -}}
 {{- .Values.fullnameOverride -}}
 {{- else if contains $name .Release.Name -}}
@@ -30,7 +30,7 @@ Usage: name: {{ include "zookeeper.setName" . }}
   release myzk→myzk-zookeeper, its observers→myzk-zookeeper-observer
 */}}
 {{- define "zookeeper.setName" -}}
-{{- include "zookeeper.fullname" . }}{{ if hasKey . "observer" }}-observer{{ end -}}
+{{- include "arkeeper.fullname" . }}{{ if hasKey . "observer" }}-observer{{ end -}}
 {{- end -}}
 
 {{/*
@@ -39,19 +39,19 @@ Usage: serviceName: {{ include "zookeeper.headlessName" . }}
   release myzk→myzk-zookeeper-headless
 */}}
 {{- define "zookeeper.headlessName" -}}
-{{- include "zookeeper.fullname" . -}}-headless
+{{- (.translation).headlessName | default (print (include "arkeeper.fullname" .) "-headless") -}}
 {{- end -}}
 
 {{/*
 Name of the service account that the pods run as; empty for the namespace's default.
-Usage: serviceAccountName: {{ include "zookeeper.serviceAccountName" . }}
+Usage: serviceAccountName: {{ include "arkeeper.serviceAccountName" . }}
   nothing set→myzk-zookeeper, name=a→a, create=false→empty, {create: false, name: a}→a
 */}}
-{{- define "zookeeper.serviceAccountName" -}}
+{{- define "arkeeper.serviceAccountName" -}}
 {{- if .Values.serviceAccount.name -}}
 {{- .Values.serviceAccount.name -}}
 {{- else if .Values.serviceAccount.create -}}
-{{- include "zookeeper.fullname" . -}}
+{{- include "arkeeper.fullname" . -}}
 {{- end -}}
 {{- end -}}
 

@@ -1,9 +1,9 @@
 {{/*
 Client addresses of all members, for clients that choose a member themselves instead of using the client Service.
-Usage: {{ include "zookeeper.connectString" . }}
+Usage: {{ include "arkeeper.connectString" . }}
   servers=1→myzk-zookeeper-0.myzk-zookeeper-headless.default.svc.cluster.local:2181, observers after the voters
 */}}
-{{- define "zookeeper.connectString" -}}
+{{- define "arkeeper.connectString" -}}
 {{- range $ordinal := until (int .Values.servers) -}}
 {{- if $ordinal }},{{ end -}}
 {{- include "zookeeper.memberHost" (dict "root" $ "ordinal" $ordinal) }}:{{ include "zookeeper.clientsPort" $ }}
@@ -54,10 +54,9 @@ ephemeral=true: a deleted pod loses its data. Deleting all pods loses all data.
 {{- else if eq .Values.claimRetention.whenDeleted "Delete" }}
 claimRetention.whenDeleted=Delete: helm uninstall deletes all data.
 {{- end }}
-{{- $others := fromYaml (.Files.Get "files/other-charts.yaml") }}
 {{- range $variable := .Values.extraEnv }}
-{{- with get $others (printf "env.%s" $variable.name) }}
-extraEnv has {{ $variable.name }}, which other images read and members do not; {{ if regexMatch "^(set|remove) " . }}{{ . | replace "%s" (default "OPTIONS" $variable.value) }}{{ else }}set {{ . }}{{ end }}.
+{{- with get (fromYaml $.translation.table) (printf "env.%s" $variable.name) }}
+extraEnv has {{ $variable.name }}, which other images read and members do not; {{ with .to }}set {{ . }}{{ else }}move it to extraEnvVars, which the chart translates{{ end }}.
 {{- end }}
 {{- end }}
 {{- if eq .Values.imagePullPolicy "Always" }}

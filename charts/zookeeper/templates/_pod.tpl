@@ -31,7 +31,7 @@ Labels of the pods that run apart. The rules are in the same pod template as the
 ensemble's label from the start.
 */}}
 {{- define "zookeeper.placedLabels" -}}
-{{ include "zookeeper.selectorLabels" . }}
+{{ include "arkeeper.selectorLabels" . }}
 {{- with include "zookeeper.ensembleLabel" . }}
 {{ . }}
 {{- end }}

@@ -18,7 +18,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  {{- with include "zookeeper.serviceAccountName" . }}
+  {{- with include "arkeeper.serviceAccountName" . }}
   serviceAccountName: {{ . | quote }}
   {{- end }}
   automountServiceAccountToken: {{ .Values.rbac.create }}
@@ -60,7 +60,7 @@ spec:
   volumes:
     - name: config
       configMap:
-        name: {{ include "zookeeper.fullname" . | quote }}
+        name: {{ include "arkeeper.fullname" . | quote }}
     {{- if include "zookeeper.tlsMounted" . }}
     - name: tls
       secret:

@@ -3,6 +3,7 @@ All problems with the values and names, one sentence per line: what was found, w
 Usage: compact (splitList "\n" (include "zookeeper.problems" .))
 */}}
 {{- define "zookeeper.problems" -}}
+{{- join "\n" .translation.problems }}
 {{- .valueProblems }}
 {{- include "zookeeper.problems.disruption" . }}
 {{- include "zookeeper.problems.memory" . }}
@@ -112,7 +113,7 @@ begins with a letter. It can have 52 characters, because Kubernetes labels each 
 of 10 characters, and a label's value has at most 63.
 */}}
 {{- define "zookeeper.problems.names" -}}
-{{- $name := include "zookeeper.fullname" . -}}
+{{- $name := include "arkeeper.fullname" . -}}
 {{- $observer := set (omit . "observer") "observer" true -}}
 {{- $observers := include "zookeeper.setName" $observer -}}
 {{- if and .Values.observers (le (len $name) 52) (gt (len $observers) 52) }}

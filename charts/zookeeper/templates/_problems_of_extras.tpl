@@ -40,7 +40,7 @@ Images of other charts.
 {{- define "zookeeper.problems.image" -}}
 {{- with .Values.image -}}
 {{- $official := and (has .registry (list "" "docker.io" "registry-1.docker.io")) (has .repository (list "zookeeper" "library/zookeeper")) -}}
-{{- if or $official (regexMatch "(^|/)(bitnami[a-z]*|confluentinc|pravega)/[a-z-]*zookeeper$" .repository) }}
+{{- if or $official (regexMatch "(^|/)(confluentinc|pravega)/[a-z-]*zookeeper$" .repository) }}
 image.repository is {{ .repository }}, which is the image of another chart, expected a copy of arkeeper/zookeeper; remove image.repository and image.tag
 {{- end -}}
 {{- end -}}
@@ -68,7 +68,7 @@ affinity.podAntiAffinity is set with antiAffinity={{ .Values.antiAffinity }}, wh
 Labels and annotations that the chart sets itself.
 */}}
 {{- define "zookeeper.problems.labels" -}}
-{{- $own := fromYaml (include "zookeeper.labels" .) -}}
+{{- $own := fromYaml (include "arkeeper.labels" .) -}}
 {{- $further := dict
       "podLabels" .Values.podLabels
       "service.labels" .Values.service.labels

@@ -34,7 +34,7 @@ externalAccess.nodePorts[{{ $i }}] is {{ $port }}, the same as service.nodePort;
 Rights for the namespace's default service account, which all pods without a service account of their own would get.
 */}}
 {{- define "zookeeper.problems.permissions" -}}
-{{- if and .Values.rbac.create (not (include "zookeeper.serviceAccountName" .)) }}
+{{- if and .Values.rbac.create (not (include "arkeeper.serviceAccountName" .)) }}
 rbac.create is true, but the members have no service account of their own; set serviceAccount.create to true, set serviceAccount.name, or set rbac.create to false
 {{- end -}}
 {{- if and .Values.rbac.events (not .Values.rbac.create) }}

@@ -13,9 +13,10 @@ admission webhook or a post-renderer may add them again.
 {{- $wanted := include "zookeeper.merged" (list $root $merge (include "zookeeper.statefulSet" $root)) | fromYaml -}}
 {{- $found := include "zookeeper.inCluster" (list $root "apps/v1" "StatefulSet" $wanted.metadata.name) | fromJson -}}
 {{- if and $found (not $found.metadata.deletionTimestamp) -}}
-{{- include "zookeeper.problems.fixedSet" (dict "wanted" $wanted "found" $found) -}}
+{{- include "zookeeper.problems.fixedSet" (dict "wanted" $wanted "found" $found "root" $) -}}
 {{- end -}}
 {{- end -}}
+{{- include "zookeeper.problems.earlierData" . -}}
 {{- include "zookeeper.problems.fixedServices" . -}}
 {{- include "zookeeper.problems.fixedOthers" . -}}
 {{- include "zookeeper.problems.mixedEnsembles" . -}}
@@ -32,7 +33,7 @@ them, so that is one problem. This chart's pods have a checksum of their configu
 {{- $labels := default dict .found.metadata.labels -}}
 {{- $problems := compact (splitList "\n" (include "zookeeper.fixedFields" .)) -}}
 {{- if and $problems (not (dig "spec" "template" "metadata" "annotations" "arkeeper.io/config-checksum" "" .found)) }}
-StatefulSet {{ $name }} is of another chart ({{ get $labels "helm.sh/chart" | default (get $labels "chart") | default "unknown" }}) and cannot be upgraded, because {{ range $i, $problem := $problems }}{{ if $i }}, {{ end }}{{ first (splitList "; " $problem) }}{{ end }}, and Kubernetes cannot change that; keep that release, install this chart as another release, and migrate the data (docs/migrate.md)
+StatefulSet {{ $name }} is of another chart ({{ get $labels "helm.sh/chart" | default (get $labels "chart") | default "unknown" }}) and cannot be upgraded, because {{ range $i, $problem := $problems }}{{ if $i }}, {{ end }}{{ first (splitList "; " $problem) }}{{ end }}, and Kubernetes cannot change that; {{ include "zookeeper.adoptAdvice" (list .root $name) }}
 {{- else -}}
 {{- range $problems }}
 StatefulSet {{ $name }}: {{ . }}
@@ -166,7 +167,7 @@ RoleBinding {{ $name }} refers to {{ .kind }} {{ .name }}, expected {{ $binding.
 {{- end -}}
 {{- if and .Values.tls.enabled (eq (include "zookeeper.tlsSource" .) "selfSigned") -}}
 {{- range $suffix := list "tls" "tls-client" "tls-ca" -}}
-{{- $name := printf "%s-%s" (include "zookeeper.fullname" $) $suffix -}}
+{{- $name := printf "%s-%s" (include "arkeeper.fullname" $) $suffix -}}
 {{- $type := dig "type" "" (include "zookeeper.inCluster" (list $ "v1" "Secret" $name) | fromJson) -}}
 {{- if and $type (ne $type "kubernetes.io/tls") }}
 Secret {{ $name }} has the type {{ $type }}, expected kubernetes.io/tls, and Kubernetes cannot change it; delete it if nothing else needs it ('kubectl -n {{ $.Release.Namespace }} delete secret {{ $name }}'), or set tls.existingSecret
@@ -185,7 +186,7 @@ A new ensemble beside one whose pods do not have the ensemble's label yet: clien
 new one.
 */}}
 {{- define "zookeeper.problems.mixedEnsembles" -}}
-{{- $name := include "zookeeper.fullname" . -}}
+{{- $name := include "arkeeper.fullname" . -}}
 {{- range $other := compact (splitList " " (include "zookeeper.alikeEnsembles" .)) -}}
 {{- if and (not (include "zookeeper.podsNameEnsemble" (list $ $other))) (not (include "zookeeper.inCluster" (list $ "v1" "Service" $name) | fromJson)) }}
 clients of {{ $other }} would also connect to the new ensemble {{ $name }}, because not all pods of {{ $other }} have the label arkeeper.io/ensemble yet; first upgrade without {{ $name }} and with fullnameOverride={{ $other }} for {{ $other }}, wait until its pods are replaced, then add {{ $name }}

@@ -22,5 +22,5 @@ Usage: {{ include "zookeeper.externalName" (dict "root" . "ordinal" 0) }}
   ordinal 0→myzk-zookeeper-external-0
 */}}
 {{- define "zookeeper.externalName" -}}
-{{- printf "%s-external-%d" (include "zookeeper.fullname" .root) (int .ordinal) -}}
+{{- printf "%s-external-%d" (include "arkeeper.fullname" .root) (int .ordinal) -}}
 {{- end -}}

@@ -19,7 +19,7 @@ Usage: secretName: {{ include "zookeeper.tlsSecret" . }}
   release myzk→myzk-zookeeper-tls, existingSecret=corp→corp
 */}}
 {{- define "zookeeper.tlsSecret" -}}
-{{- default (printf "%s-tls" (include "zookeeper.fullname" .)) .Values.tls.existingSecret -}}
+{{- default (printf "%s-tls" (include "arkeeper.fullname" .)) .Values.tls.existingSecret -}}
 {{- end -}}
 
 {{/*
@@ -38,7 +38,7 @@ DNS names of the members and of the Services that lead to them, one per line. Th
 added later.
 */}}
 {{- define "zookeeper.tlsNames" -}}
-{{- $name := include "zookeeper.fullname" . -}}
+{{- $name := include "arkeeper.fullname" . -}}
 {{- $headless := include "zookeeper.headlessName" . -}}
 {{- $namespace := .Release.Namespace -}}
 *.{{ $headless }}.{{ $namespace }}.svc.{{ .Values.clusterDomain }}
@@ -85,7 +85,7 @@ Usage: ports: {{- include "zookeeper.servicePorts" (dict "root" . "nodePort" 0) 
 {{- if $i }}
 {{ end -}}
 {{- $name := ternary "client" "secure-client" (eq $value "clientPort") -}}
-- name: {{ $name }}
+- name: {{ include "zookeeper.portName" (list $.root $name) }}
   port: {{ int64 (get $.root.Values $value) }}
   {{- if not $.byNumber }}
   targetPort: {{ $name }}

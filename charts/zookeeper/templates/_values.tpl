@@ -8,9 +8,17 @@ renders an object calls this first, because Helm decides the order of the templa
 {{- if not (hasKey . "valueProblems") -}}
 {{- $known := fromJson (.Files.Get "files/values.json") -}}
 {{- $_ := set . "generated" $known -}}
+{{- include "zookeeper.translate" . -}}
 {{- include "zookeeper.globalImage" . -}}
 {{- $_ := set . "valueProblems" (include "zookeeper.readSection" (dict "schema" $known.schema "values" .Values "defaults" $known.defaults "path" "" "root" .)) -}}
+{{- include "zookeeper.pushedImage" . -}}
 {{- include "zookeeper.globalPullSecrets" . -}}
+{{- if .translation.taken -}}
+{{- include "zookeeper.adapt" . -}}
+{{- end -}}
+{{- if not .Chart.IsRoot -}}
+{{- include "zookeeper.valuesForParent" . -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 
@@ -20,8 +28,8 @@ values, defaults and path.
 */}}
 {{- define "zookeeper.readSection" -}}
 {{- range $key := sortAlpha (keys .values) -}}
-{{- if not (hasKey $.schema.properties $key) -}}
-{{- include "zookeeper.problems.unknownKey" (dict "root" $.root "path" (join "." (compact (list $.path $key))) "parent" $.path "key" $key "value" (get $.values $key) "known" (keys $.schema.properties)) -}}
+{{- if not (hasKey $.schema.properties $key) }}
+{{ include "zookeeper.problems.misspelt" (dict "root" $.root "path" (join "." (compact (list $.path $key))) "parent" $.path "key" $key "known" (keys $.schema.properties)) -}}
 {{- end -}}
 {{- end -}}
 {{- range $key, $schema := .schema.properties -}}

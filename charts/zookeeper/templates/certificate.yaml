@@ -6,7 +6,7 @@ metadata:
   name: {{ include "zookeeper.tlsSecret" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
 spec:
   secretName: {{ include "zookeeper.tlsSecret" . | quote }}
   issuerRef:

@@ -3,10 +3,15 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ include "zookeeper.fullname" . | quote }}
+  name: {{ include "arkeeper.fullname" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
+  {{- with include "zookeeper.translatedValues" . }}
+  annotations:
+    arkeeper.io/translated-values: |
+      {{- . | nindent 6 }}
+  {{- end }}
 data:
   member.properties: |
     {{- include "zookeeper.memberProperties" . | nindent 4 }}

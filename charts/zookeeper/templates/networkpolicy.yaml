@@ -3,10 +3,10 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "zookeeper.fullname" . | quote }}
+  name: {{ include "arkeeper.fullname" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
 spec:
   podSelector:
     matchLabels:

@@ -6,7 +6,7 @@ metadata:
   name: {{ include "zookeeper.setName" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
 spec:
   {{- if hasKey . "observer" }}
   {{- /* Observers do not count for the quorum. One at a time keeps the others available for clients. */}}

@@ -3,10 +3,10 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ include "zookeeper.fullname" . | quote }}
+  name: {{ include "arkeeper.fullname" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
 rules:
   {{- /* Members read the numbers of voters and observers. The observers' StatefulSet is listed even if there are none. */}}
   - apiGroups:
@@ -14,8 +14,8 @@ rules:
     resources:
       - statefulsets
     resourceNames:
-      - {{ include "zookeeper.fullname" . | quote }}
-      - {{ printf "%s-observer" (include "zookeeper.fullname" .) | quote }}
+      - {{ include "arkeeper.fullname" . | quote }}
+      - {{ printf "%s-observer" (include "arkeeper.fullname" .) | quote }}
     verbs:
       - get
   {{- if .Values.rbac.events }}

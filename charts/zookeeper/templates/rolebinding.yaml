@@ -3,17 +3,17 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ include "zookeeper.fullname" . | quote }}
+  name: {{ include "arkeeper.fullname" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ include "zookeeper.fullname" . | quote }}
+  name: {{ include "arkeeper.fullname" . | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "zookeeper.serviceAccountName" . | quote }}
+    name: {{ include "arkeeper.serviceAccountName" . | quote }}
     namespace: {{ .Release.Namespace | quote }}
 {{- end -}}
 {{- if .Values.rbac.create }}

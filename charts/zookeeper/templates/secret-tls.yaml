@@ -18,7 +18,7 @@ its number, unless it expires within a day.
 */ -}}
 {{- define "zookeeper.tlsAuthority" -}}
 {{- if and .Values.tls.enabled (eq (include "zookeeper.tlsSource" .) "selfSigned") -}}
-{{- $secret := include "zookeeper.inCluster" (list . "v1" "Secret" (printf "%s-tls-ca" (include "zookeeper.fullname" .))) | fromJson -}}
+{{- $secret := include "zookeeper.inCluster" (list . "v1" "Secret" (printf "%s-tls-ca" (include "arkeeper.fullname" .))) | fromJson -}}
 {{- $annotations := dig "metadata" "annotations" dict $secret -}}
 {{- $owner := default .Release.Name (get $annotations "meta.helm.sh/release-name") -}}
 {{- if and (dig "data" "tls.crt" "" $secret) (dig "data" "tls.key" "" $secret) (eq $owner .Release.Name) -}}
@@ -79,12 +79,12 @@ one is valid for twenty, because it may wait for up to ten years until it issues
 Usage: {{ include "zookeeper.newAuthority" (dict "root" . "number" 2 "days" 7300 "as" "next") | fromJson }}
 */ -}}
 {{- define "zookeeper.newAuthority" -}}
-{{- $made := genCAWithKey (printf "%s-ca-%d" (include "zookeeper.fullname" .root) (int64 .number)) (int .days) (genPrivateKey "ecdsa") -}}
+{{- $made := genCAWithKey (printf "%s-ca-%d" (include "arkeeper.fullname" .root) (int64 .number)) (int .days) (genPrivateKey "ecdsa") -}}
 {{- dict (printf "%s.crt" .as) ($made.Cert | b64enc) (printf "%s.key" .as) ($made.Key | b64enc) | toJson -}}
 {{- end -}}
 
 {{- define "zookeeper.tlsSecrets" -}}
-{{- $name := include "zookeeper.fullname" . -}}
+{{- $name := include "arkeeper.fullname" . -}}
 {{- $namespace := .Release.Namespace -}}
 {{- $names := splitList "\n" (include "zookeeper.tlsNames" .) -}}
 {{- $wanted := printf "%s %d" (join "," $names) (int .Values.tls.selfSignedDays) -}}
@@ -167,7 +167,7 @@ metadata:
   name: {{ printf "%s-%s" $name $suffix | quote }}
   namespace: {{ $namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" $ | nindent 4 }}
+    {{- include "arkeeper.labels" $ | nindent 4 }}
   annotations:
     {{- toYaml $annotations | nindent 4 }}
 type: kubernetes.io/tls

@@ -3,10 +3,10 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "zookeeper.fullname" . | quote }}
+  name: {{ include "arkeeper.fullname" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
     {{- with .Values.service.labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
@@ -20,5 +20,12 @@ spec:
     {{- include "zookeeper.memberLabels" . | nindent 4 }}
   ports:
     {{- include "zookeeper.servicePorts" (dict "root" . "nodePort" .Values.service.nodePort) | nindent 4 }}
+    {{- range $port, $value := .translation.servicePorts }}
+    {{- if has $value (splitList "\n" (include "zookeeper.clientPorts" $)) }}
+    - name: tcp-{{ $port }}
+      port: {{ $port }}
+      targetPort: {{ ternary "client" "secure-client" (eq $value "clientPort") }}
+    {{- end }}
+    {{- end }}
 {{- end -}}
 {{- include "zookeeper.merged" (list . "clientService" (include "zookeeper.clientService" .)) }}

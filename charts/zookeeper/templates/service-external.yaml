@@ -7,7 +7,7 @@ metadata:
   name: {{ include "zookeeper.externalName" . | quote }}
   namespace: {{ .root.Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" .root | nindent 4 }}
+    {{- include "arkeeper.labels" .root | nindent 4 }}
     {{- with $access.labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
@@ -24,8 +24,8 @@ metadata:
 spec:
   {{- include "zookeeper.exposure" $access | nindent 2 }}
   selector:
-    {{- include "zookeeper.selectorLabels" .root | nindent 4 }}
-    statefulset.kubernetes.io/pod-name: {{ printf "%s-%d" (include "zookeeper.fullname" .root) .ordinal | quote }}
+    {{- include "arkeeper.selectorLabels" .root | nindent 4 }}
+    statefulset.kubernetes.io/pod-name: {{ printf "%s-%d" (include "arkeeper.fullname" .root) .ordinal | quote }}
   ports:
     {{- $nodePort := 0 }}
     {{- if lt .ordinal (len $access.nodePorts) }}

@@ -6,7 +6,7 @@ metadata:
   name: {{ include "zookeeper.headlessName" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
     {{- with .Values.headlessService.labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
@@ -24,9 +24,9 @@ spec:
   {{- /* Ports by number: with named ports, the endpoints of pods with and without a port would be in separate subsets. */}}
   ports:
     {{- include "zookeeper.servicePorts" (dict "root" . "nodePort" 0 "byNumber" true) | nindent 4 }}
-    - name: server
+    - name: {{ include "zookeeper.portName" (list . "server") }}
       port: {{ int64 .Values.serverPort }}
-    - name: leader-election
+    - name: {{ include "zookeeper.portName" (list . "leader-election") }}
       port: {{ int64 .Values.leaderElectionPort }}
     - name: http
       port: {{ int64 .Values.httpPort }}

@@ -6,7 +6,7 @@ metadata:
   name: {{ include "zookeeper.setName" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- include "zookeeper.labels" . | nindent 4 }}
+    {{- include "arkeeper.labels" . | nindent 4 }}
 spec:
   serviceName: {{ include "zookeeper.headlessName" . | quote }}
   replicas: {{ int64 (ternary .Values.observers .Values.servers (hasKey . "observer")) }}
@@ -16,7 +16,7 @@ spec:
     type: RollingUpdate
   selector:
     matchLabels:
-      {{- include "zookeeper.selectorLabels" . | nindent 6 }}
+      {{- include "arkeeper.selectorLabels" . | nindent 6 }}
   template:
     {{- include "zookeeper.merged" (list . "pod" (include "zookeeper.podTemplate" .)) | nindent 4 }}
   {{- if not .Values.ephemeral }}
@@ -24,10 +24,10 @@ spec:
     whenDeleted: {{ .Values.claimRetention.whenDeleted }}
     whenScaled: {{ .Values.claimRetention.whenScaled }}
   volumeClaimTemplates:
-    {{- include "zookeeper.claim" (dict "root" . "name" "datadir" "storage" .Values.storage "class" (include "zookeeper.storageClass" (dict "root" . "claim" "datadir" "own" .Values.storageClass))) | nindent 4 }}
+    {{- include "zookeeper.claim" (dict "root" . "name" "datadir" "storage" .Values.storage "class" (include "arkeeper.storageClass" (dict "root" . "claim" "datadir" "own" .Values.storageClass))) | nindent 4 }}
     {{- with .Values.txnLog }}
     {{- if .storage }}
-    {{- include "zookeeper.claim" (dict "root" $ "name" "txnlog" "storage" .storage "class" (include "zookeeper.storageClass" (dict "root" $ "claim" "txnlog" "own" .storageClass))) | nindent 4 }}
+    {{- include "zookeeper.claim" (dict "root" $ "name" "txnlog" "storage" .storage "class" (include "arkeeper.storageClass" (dict "root" $ "claim" "txnlog" "own" .storageClass))) | nindent 4 }}
     {{- end }}
     {{- end }}
   {{- end }}

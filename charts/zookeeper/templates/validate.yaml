@@ -2,7 +2,7 @@
 {{- /*
 Renders no object. Refuses invalid names and values, and values that do not work together. Lists all problems at once.
 */ -}}
-{{- $problems := uniq (compact (splitList "\n" (include "zookeeper.problems" .))) -}}
+{{- $problems := uniq (compact (splitList "\n" (include "zookeeper.withSources" (list . (include "zookeeper.problems" .))))) -}}
 {{- if $problems -}}
 {{- $message := first $problems -}}
 {{- if gt (len $problems) 1 -}}

@@ -3,7 +3,7 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ include "zookeeper.fullname" . }}-test
+  name: {{ include "arkeeper.fullname" . }}-test
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "zookeeper.testLabels" . | nindent 4 }}
@@ -34,12 +34,12 @@ spec:
   {{- end }}
   containers:
     - name: write-and-read
-      image: {{ include "zookeeper.image" . | quote }}
+      image: {{ include "arkeeper.image" . | quote }}
       imagePullPolicy: {{ .Values.imagePullPolicy }}
       args:
         - -Xmx64m
         - io.arkeeper.member.client.WriteAndRead
-        - {{ printf "%s.%s.svc.%s:%d" (include "zookeeper.fullname" .) .Release.Namespace .Values.clusterDomain (int64 (include "zookeeper.clientsPort" .)) | quote }}
+        - {{ printf "%s.%s.svc.%s:%d" (include "arkeeper.fullname" .) .Release.Namespace .Values.clusterDomain (int64 (include "zookeeper.clientsPort" .)) | quote }}
         - {{ int64 .Values.test.timeoutSeconds | quote }}
       {{- if or .Values.tls.enabled .Values.auth.users.existingSecret }}
       env:
@@ -83,7 +83,7 @@ spec:
     {{- if .Values.tls.enabled }}
     - name: tls
       secret:
-        secretName: {{ ternary (printf "%s-tls-client" (include "zookeeper.fullname" .)) (include "zookeeper.tlsSecret" .) (eq (include "zookeeper.tlsSource" .) "selfSigned") | quote }}
+        secretName: {{ ternary (printf "%s-tls-client" (include "arkeeper.fullname" .)) (include "zookeeper.tlsSecret" .) (eq (include "zookeeper.tlsSource" .) "selfSigned") | quote }}
         defaultMode: 288 {{- /* 0440, which YAML 1.2 would read as a decimal number */}}
     - name: tmp
       emptyDir:

@@ -21,7 +21,7 @@ class ConflictsTest {
                     chroots: [{path: /zookeeper/a}]                   | chroots[0].path is /zookeeper/a, expected a path outside /zookeeper, which ZooKeeper uses itself; choose another
                     chroots: [{path: /a}, {path: /b}, {path: /a}]     | chroots[2].path is /a, the same as chroots[0]; remove one of them
                     image: {registry: docker.io, repository: zookeeper} | image.repository is zookeeper, which is the image of another chart, expected a copy of arkeeper/zookeeper; remove image.repository and image.tag
-                    image: {repository: mirror/bitnami/zookeeper}     | image.repository is mirror/bitnami/zookeeper, which is the image of another chart, expected a copy of arkeeper/zookeeper; remove image.repository and image.tag
+                    image: {repository: mirror/pravega/zookeeper}     | image.repository is mirror/pravega/zookeeper, which is the image of another chart, expected a copy of arkeeper/zookeeper; remove image.repository and image.tag
                     {ephemeral: true, txnLog: {storage: 1Gi}}         | txnLog.storage is 1Gi with ephemeral=true, expected empty, because ephemeral members have no volumes; remove one of them
                     affinity: {podAntiAffinity: {a: []}}              | affinity.podAntiAffinity is set with antiAffinity=hard, which already sets one; set antiAffinity to "" or remove affinity.podAntiAffinity
                     podLabels: {app: a}                               | podLabels has app, which the chart sets itself; remove it

@@ -55,7 +55,7 @@ class FixedFieldsTest {
                                 + " app.kubernetes.io/component=server,app.kubernetes.io/instance=myzk,app.kubernetes.io/name=zookeeper,"
                                 + " its podManagementPolicy is OrderedReady and would become Parallel,"
                                 + " its volume claims are data and would become datadir, and Kubernetes cannot change that;"
-                                + " keep that release, install this chart as another release, and migrate the data"
+                                + " move its data to a new release with 'arkeeper adopt myzk-zookeeper NAME -n default'"
                                 + " (docs/migrate.md)");
     }
 
@@ -77,7 +77,7 @@ class FixedFieldsTest {
                 .singleElement()
                 .asString()
                 .startsWith("StatefulSet myzk-zookeeper is of another chart (zookeeper-13.8.7)")
-                .endsWith("migrate the data (docs/migrate.md)");
+                .endsWith("'arkeeper adopt myzk-zookeeper NAME -n default' (docs/migrate.md)");
     }
 
     @ParameterizedTest

@@ -1,200 +1,161 @@
 package io.arkeeper.charts;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import java.util.stream.Gatherers;
 import static io.arkeeper.charts.InProcessHelm.HELM;
 import static io.arkeeper.charts.Release.MYZK;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** files/other-charts.yaml: the advice for users with values of another ZooKeeper chart, and that it works. */
+/** Values of other ZooKeeper charts are translated, ignored or refused by files/other-charts.yaml. */
 class OtherChartsTest {
 
-    /** Advice with YAML that users can paste: a mapping, up to a comma that is followed by words. */
-    private static final Pattern MAPPING = Pattern.compile("set ([a-zA-Z.]+: (?:[^,]|,(?! and))+).*");
-
-    private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-
-    private static final Pattern PATH = Pattern.compile("(?:^|or )set ([a-zA-Z.]+)(?![a-zA-Z:])");
-
-    private static Map<String, String> others() throws IOException {
-        JsonObject file = Yaml.document(Files.readString(Release.CHART.resolve("files/other-charts.yaml")))
-                .getAsJsonObject();
-        return file.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
-                .getAsString()));
+    private static Map<String, JsonElement> rules() throws IOException {
+        return Yaml.document(Files.readString(Release.CHART.resolve("files/other-charts.yaml"))).getAsJsonObject().asMap();
     }
 
     @Test
-    void valuesOfOtherCharts_areNotValuesOfThisChart() throws IOException {
+    void rules_leadFromValuesOfOtherChartsToValuesOfThisOne() throws IOException {
         Set<String> known = Schema.read().properties().keySet();
 
-        assertThat(others().keySet())
-                .allSatisfy(path -> assertThat(known).doesNotContain(path.replaceFirst("=.*", "")));
-    }
-
-    @Test
-    void eachRefusal_namesAnExistingValue() throws IOException {
-        Set<String> known = Schema.read().properties().keySet();
-
-        assertThat(others()).allSatisfy((path, ours) -> {
-            if (!ours.matches("(set|remove) .*")) {
-                assertThat(known).contains(ours);
-                return;
-            }
-            Matcher paths = PATH.matcher(ours);
-            while (paths.find()) {
-                String value = paths.group(1);
-                assertThat(known).anyMatch(each -> value.equals(each) || value.startsWith(each + "."));
-            }
+        assertThat(rules()).allSatisfy((path, rule) -> {
+            assertThat(known).doesNotContain(path.replaceFirst("=.*", ""));
+            // An unquoted comma would cut a reason short and make a key of its rest.
+            assertThat(rule.getAsJsonObject().keySet()).isSubsetOf("to", "unit", "set", "convert", "cpu", "memory", "partOf", "ignore", "refuse", "unless");
+            assertThat(targets(rule.getAsJsonObject())).map(to -> to.replaceFirst("^(extraConfig|merge\\.\\w+)\\..*", "$1")).isSubsetOf(known);
         });
     }
 
-    @Test
-    void yamlInAdvice_works() throws IOException {
-        assertThat(others()).allSatisfy((path, ours) -> {
-            Matcher mapping = MAPPING.matcher(ours);
-            if (mapping.matches()) {
-                String values = mapping.group(1).replace("%s", "1024");
-                assertThatCode(() -> HELM.template(MYZK.with("{" + dotted(values) + "}")))
-                        .as(values)
-                        .doesNotThrowAnyException();
-            }
-        });
-    }
-
-    /** {@code a.b: 1} as {@code a: {b: 1}}. */
-    private static String dotted(String mapping) {
-        List<String> parts = List.of(mapping.split(": ", 2));
-        String value = parts.getLast();
-        for (String key : List.of(parts.getFirst().split("\\.", -1)).reversed()) {
-            value = "{" + key + ": " + value + "}";
+    private static List<String> targets(JsonObject rule) {
+        if (rule.has("set")) {
+            return List.copyOf(rule.getAsJsonObject("set").keySet());
         }
-        return value.substring(1, value.length() - 1);
-    }
-
-    /** Each rendering has as many values as fit into one mapping, because a rendering is slow. */
-    @Test
-    void eachValue_isRefusedWithItsAdvice() throws IOException {
-        Map<String, String> others = others();
-        Deque<String> left = new ArrayDeque<>(new TreeSet<>(others.keySet()));
-        while (!left.isEmpty()) {
-            JsonObject values = new JsonObject();
-            List<String> taken =
-                    left.stream().filter(entry -> put(values, entry)).toList();
-            left.removeAll(taken);
-
-            assertThat(Refusal.problems(HELM, MYZK.with(values.toString())))
-                    .containsExactlyInAnyOrderElementsOf(taken.stream()
-                            .map(entry -> sentence(entry, others.get(entry)))
-                            .toList());
+        if (!rule.has("to")) {
+            return List.of();
         }
+        JsonElement to = rule.get("to");
+        return to.isJsonArray() ? to.getAsJsonArray().asList().stream().map(JsonElement::getAsString).toList() : List.of(to.getAsString());
     }
 
-    private static String sentence(String entry, String ours) {
-        String path = entry.replaceFirst("=.*", "");
-        return ours.matches("(set|remove) .*")
-                ? path + " is not a value of this chart; " + ours.replace("%s", value(entry))
-                : path + " is not a value of this chart; set " + ours + " instead";
-    }
+    /** Each pair of lines: their values, then ours. */
+    static List<List<String>> sameMeaning() {
+        return """
+                replicaCount: '5', pdb: {maxUnavailable: 25%}, podAntiAffinityPreset: soft, persistence: {size: 8Gi, storageClass: '-'}
+                servers: 5, minAvailable: 3, antiAffinity: soft, storage: 8Gi, storageClass: '-'
 
-    private static String value(String entry) {
-        return entry.contains("=") ? entry.substring(entry.indexOf('=') + 1) : "7";
-    }
+                replicaCount: 1, servers: 5, pdb: {minAvailable: 1}, persistence: {enabled: 'No'}, metrics: null, sidecars: []
+                servers: 5, ephemeral: true
 
-    /** Adds a value unless one above or below it is set, and returns whether it did. */
-    private static boolean put(JsonObject values, String entry) {
-        List<String> keys = List.of(entry.replaceFirst("=.*", "").split("\\.", -1));
-        JsonObject section = values;
-        for (String key : keys.subList(0, keys.size() - 1)) {
-            if (!section.has(key)) {
-                section.add(key, new JsonObject());
-            }
-            if (!section.get(key).isJsonObject()) {
-                return false;
-            }
-            section = section.getAsJsonObject(key);
-        }
-        if (section.has(keys.getLast())) {
-            return false;
-        }
-        section.addProperty(keys.getLast(), value(entry));
-        return true;
+                tickTime: 500, initLimit: 5, syncLimit: 8, snapCount: 2000000, autopurge: {snapRetainCount: 9}, fourlwCommandsWhitelist: 'srvr, conf', logLevel: error
+                tickTimeMs: 500, initTicks: 8, syncTicks: 8, extraConfig: {snapCount: 2000000}, snapRetain: 9, limits: {words: [srvr, conf]}, logLevel: ERROR
+
+                heapSize: 256, jvmFlags: -Xmx1024m -XX:+UseConcMarkSweepGC -Djute.maxbuffer=0x400000 -Dzookeeper.snapCount=5
+                heap: 1024m, resources: {requests: {memory: 2Gi}}, limits: {requestBytes: 4194304}, extraConfig: {snapCount: 5}
+
+                heapSize: 1024, resources: {limits: {cpu: 200m, memory: 512Mi}}
+                heap: 256m, resources: {requests: {cpu: 200m, memory: 512Mi}, limits: {cpu: 200m, memory: 512Mi}}
+
+                resourcesPreset: micro, dataLogDir: /log, persistentVolumeClaimRetentionPolicy: {enabled: true, whenScaled: Delete}
+                heap: 192m, resources: {requests: {cpu: 250m, memory: 384Mi}}, txnLog: {storage: 8Gi}, claimRetention: {whenScaled: Delete}
+
+                service: {port: 2182, externalTrafficPolicy: Cluster}, followerContainerPort: 2889, containerPorts: {election: 3889}
+                clientPort: 2182, serverPort: 2889, leaderElectionPort: 3889
+
+                image: {registry: docker.io, repository: bitnamilegacy/zookeeper, tag: 3.9.3-debian-12-r21, pullSecrets: [a], PullPolicy: Never}
+                imagePullSecrets: [{name: a}], imagePullPolicy: Never
+
+                extraEnvVars: [{name: OWNER, value: '张三 of {{ .Release.Name }}'}], env: {ZK_TICK_TIME: 900}
+                extraEnv: [{name: OWNER, value: 张三 of myzk}], tickTimeMs: 900
+
+                metrics: {enabled: true, serviceMonitor: {enabled: true, interval: 9s}}, auth: {client: {enabled: true}, users: {existingSecret: a}}
+                serviceMonitor: {enabled: true, interval: 9s}, auth: {users: {existingSecret: a}}
+
+                metrics: {enabled: true}, nodeAffinityPreset: {type: soft, key: a, values: [1]}
+                podAnnotations: {prometheus.io/scrape: 'true', prometheus.io/port: '8080', prometheus.io/path: /metrics}, \
+                affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {matchExpressions: [{key: a, operator: In, values: ['1']}]}}]}}
+
+                networkPolicy: {enabled: true, allowExternal: false, allowExternalEgress: false}
+                networkPolicy: {enabled: true, egress: true, clients: &peers [{podSelector: {matchLabels: {myzk-zookeeper-client: 'true'}}}], metrics: *peers}
+
+                tls: {existingSecret: a, client: {enabled: true, autoGenerated: true}}
+                tls: {existingSecret: a, enabled: true, plaintextClients: true, clientAuth: none}, secureClientPort: 3181
+
+                replicaCount: 3, global: {compatibility: {openshift: {adaptSecurityContext: force}}}
+                merge: {pod: &any {spec: {securityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}}}, test: *any}
+                """.lines().filter(line -> !line.isEmpty()).map(line -> "{" + line + "}").gather(Gatherers.windowFixed(2)).toList();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                    persistence: {enabled: false}           | persistence.enabled is not a value of this chart; set ephemeral: true
-                    pdb: {maxUnavailable: 1}                | pdb.maxUnavailable is not a value of this chart; remove it, drains stop one member at a time by default
-                    heapSize: 1024                          | heapSize is not a value of this chart; set heap: 1024m
-                    jvmFlags: -Da=b                         | jvmFlags is not a value of this chart; set extraEnv: [{name: JDK_JAVA_OPTIONS, value: "-Da=b"}], and heap instead of -Xmx
-                    env: {ZK_HEAP_SIZE: 1G}                 | env.ZK_HEAP_SIZE is not a value of this chart; set heap instead
-                    env: {FOO: bar, BAR: foo}               | env is not a value of this chart; set extraEnv instead
-                    jobs: {chroots: {config: {create: []}}} | jobs.chroots.config.create is not a value of this chart; set chroots instead
-                    persistence: {sizes: 1}                 | persistence.sizes is not a value of this chart; remove it
-                    """)
-    void valueOfAnotherChart_isTranslated(String values, String problem) {
-        assertThat(Refusal.problems(HELM, MYZK.with(values))).containsExactly(problem);
+    @MethodSource("sameMeaning")
+    void theirValues_renderTheSameObjectsAsOurs(List<String> pair) throws Exception {
+        Manifest theirs = HELM.render(MYZK.with(pair.getFirst()));
+        theirs.at("ConfigMap/myzk-zookeeper", "metadata").getAsJsonObject().remove("annotations");
+
+        assertThat(HELM.render(MYZK.with(pair.getLast())).differencesTo(theirs)).isEmpty();
     }
 
     @Test
-    void valuesOfAParentChart_areEachTranslated() {
-        String values =
-                "{replicaCount: 3, persistence: {size: 8Gi, storageClass: '', enabled: true, accessModes: [ReadWriteOnce]}}";
+    void valuesThatProtectDataOrClients_areRefusedAtOnce() {
+        String values = """
+                auth: {client: {enabled: true}, quorum: {enabled: true}}
+                allowAnonymousLogin: false
+                tls: {client: {enabled: true, existingSecret: keystores}}
+                networkPolicy: {allowExternal: false}
+                persistence: {existingClaim: data, enabled: maybe}
+                extraEnvVars: [{name: ZOO_TLS_CLIENT_ENABLE, value: 'yes'}]
+                configuration: tickTime=1
+                namespaceOverride: other
+                """;
 
         assertThat(Refusal.problems(HELM, MYZK.with(values)))
-                .containsExactly(
-                        "persistence.accessModes is not a value of this chart; remove it, each volume belongs to one member",
-                        "persistence.enabled is not a value of this chart; remove it, the data is on volumes by default",
-                        "persistence.size is not a value of this chart; set storage instead",
-                        "persistence.storageClass is not a value of this chart; set storageClass instead",
-                        "replicaCount is not a value of this chart; set servers instead");
+                .map(problem -> problem.replaceFirst(" cannot be translated: .+", ""))
+                .containsExactlyInAnyOrder("auth.client.enabled", "auth.quorum.enabled", "allowAnonymousLogin", "tls.client.enabled", "networkPolicy.allowExternal",
+                        "persistence.existingClaim", "persistence.enabled", "extraEnvVars.ZOO_TLS_CLIENT_ENABLE", "configuration", "namespaceOverride");
     }
 
-    /** The table of the migration page has the same values as the chart's refusals. */
-    @ParameterizedTest
-    @ValueSource(strings = {"migrate.md", "migrate.zh-CN.md"})
-    void tableOfTheMigrationPage_agreesWithTheRefusals(String page) throws IOException {
-        Map<String, String> others = others();
-        List<String> rows = Files.readAllLines(Path.of("..", "docs", page)).stream()
-                .filter(line -> line.startsWith("| `"))
-                .toList();
-
-        assertThat(rows).hasSize(20).allSatisfy(row -> {
-            List<String> cells = List.of(row.split("\\|", -1));
-            assertThat(code(cells.get(1))).allSatisfy(value -> {
-                String ours = others.get(value.replaceFirst(":.*", ""));
-                assertThat(code(cells.get(2)))
-                        .anySatisfy(named -> assertThat(ours).contains(named.replaceFirst(":.*", "")));
-            });
-        });
+    @Test
+    void anInvalidValue_isNamedAsTheUserWroteIt() {
+        assertThat(Refusal.problems(HELM, MYZK.with("autopurge: {snapRetainCount: 1}")))
+                .containsExactly("snapRetain (from autopurge.snapRetainCount) is 1, expected a whole number, 3 or more; correct it");
     }
 
-    private static List<String> code(String cell) {
-        return CODE.matcher(cell).results().map(found -> found.group(1)).toList();
+    @Test
+    void theNotes_listWhatHappenedToEachValue_butNoPassword() throws Exception {
+        Release release = MYZK.with("{replicaCount: 3, heapSize: 1024, storage: 1Gi, persistence: {size: 8Gi}, auth: {clientPassword: s3cret}}");
+
+        assertThat(HELM.notes(release)).contains("""
+                Values of another chart
+                  translated: heapSize -> heap=1024m
+                  translated: replicaCount -> servers=3
+                  adapted: resources.requests.memory=2Gi (room for a heap of 1024m and the JVM)
+                  default: antiAffinity=hard (Bitnami's is soft)
+                  ignored: persistence.size (storage is set)
+                  ignored: auth.clientPassword (users and passwords come only from auth.users and auth.quorum)
+
+                """);
+        assertThat(HELM.template(release)).doesNotContain("s3cret");
     }
 
     @Test
     void variablesOfOtherImages_areNamedInTheNotes() throws Exception {
-        assertThat(HELM.notes(
-                        MYZK.with("extraEnv: [{name: JVMFLAGS, value: -Da=b}, {name: ZOO_TICK_TIME, value: '1'}]")))
-                .contains("WARNING: extraEnv has JVMFLAGS, which other images read and members do not; set extraEnv:"
-                        + " [{name: JDK_JAVA_OPTIONS, value: \"-Da=b\"}], and heap instead of -Xmx.\n")
+        assertThat(HELM.notes(MYZK.with("extraEnv: [{name: JVMFLAGS, value: -Da=b}, {name: ZOO_TICK_TIME, value: '1'}]")))
+                .contains("WARNING: extraEnv has JVMFLAGS, which other images read and members do not; move it to extraEnvVars")
                 .contains("extraEnv has ZOO_TICK_TIME, which other images read and members do not; set tickTimeMs.\n");
     }
 }

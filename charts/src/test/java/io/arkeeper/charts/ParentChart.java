@@ -18,6 +18,11 @@ final class ParentChart {
         return write(directory, "    alias: " + alias + "\n");
     }
 
+    static Path withTemplate(Path directory, String template) throws IOException {
+        Files.writeString(Files.createDirectories(directory.resolve("templates")).resolve("own.yaml"), template);
+        return in(directory);
+    }
+
     private static Path write(Path directory, String alias) {
         try {
             Files.writeString(directory.resolve("Chart.yaml"), """

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class Refusal {
 
     private static final Pattern BY_TEMPLATE = Pattern.compile(
-            "execution error at \\(zookeeper/templates/validate\\.yaml:\\d+:\\d+\\): (?:\\d+ problems:\\n- )?(.*?)"
+            "execution error at \\((?:parent/charts/)?zookeeper/templates/validate\\.yaml:\\d+:\\d+\\): (?:\\d+ problems:\\n- )?(.*?)"
                     + "(?:\\n\\nUse --debug flag to render out invalid YAML)?\\s*",
             Pattern.DOTALL);
 

@@ -132,11 +132,11 @@ class RefusedValuesTest {
     /** One list for invalid values, values of other charts, and values that do not work together. */
     @Test
     void allKindsOfProblems_areListedAtOnce() {
-        String values = "{server: 3, replicaCount: 3, heap: 1024, snapRetain: 1, initTicks: 1, tolerations: 5}";
+        String values = "{server: 3, replicas: 3, heap: 1024, snapRetain: 1, initTicks: 1, tolerations: 5}";
 
         assertThat(Refusal.problems(HELM, MYZK.with(values)))
                 .isEqualTo(List.of(
-                        "replicaCount is not a value of this chart; set servers instead",
+                        "replicas cannot be translated: set servers instead",
                         "unknown value 'server': did you mean 'servers'?",
                         "heap is 1024, expected a size with its unit, such as 2G; write 1024m for 1024 MiB",
                         "snapRetain is 1, expected a whole number, 3 or more; correct it",

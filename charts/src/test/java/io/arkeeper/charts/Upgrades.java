@@ -106,12 +106,21 @@ final class Upgrades {
         return object.getAsJsonObject("metadata");
     }
 
+    /** The objects, and below "KIND/" what {@code lookup} returns for an empty name. */
+    private JsonObject withLists() {
+        JsonObject all = objects.deepCopy();
+        objects.asMap().forEach((key, object) -> all.asMap()
+                .computeIfAbsent(key.replaceFirst("/.*", "/"), kind -> Yaml.document("items: []"))
+                .getAsJsonObject().getAsJsonArray("items").add(object));
+        return all;
+    }
+
     private ChartCopy.Temporary chart(Instant now) {
         ChartCopy.Temporary copy = ChartCopy.withReplaced(release.chart(), LOOKUP, FOUND);
         try (Stream<Path> files = Files.walk(copy.chart())) {
             for (Path file : files.toList()) {
                 if (file.endsWith("Chart.yaml")) {
-                    Files.writeString(file.resolveSibling("cluster.json"), objects.toString());
+                    Files.writeString(file.resolveSibling("cluster.json"), withLists().toString());
                 } else if (file.endsWith("_cluster.tpl")) {
                     replace(file, Map.of(HAS_CLUSTER, "if true", FOUND, FOUND));
                 } else if (file.endsWith("secret-tls.yaml")) {

@@ -116,7 +116,8 @@ class ValuesTest {
                         "resources: {limits: {ephemeral-storage: 1000000}}",
                         CONTAINER + "resources.limits: absent -> {\"ephemeral-storage\":\"1000000\"}"),
                 example("storage", "storage: 10Gi", CLAIM + "resources.requests.storage: 50Gi -> 10Gi"),
-                example("storageClass", "storageClass: fast", CLAIM + "storageClassName: absent -> fast"),
+                example("startEmpty", "startEmpty: true"),
+example("storageClass", "storageClass: fast", CLAIM + "storageClassName: absent -> fast"),
                 example(
                         "clientPort",
                         "clientPort: 12181",

@@ -32,6 +32,7 @@ final class Yaml {
     private static org.yaml.snakeyaml.Yaml parser() {
         LoaderOptions options = new LoaderOptions();
         options.setAllowDuplicateKeys(false);
+        options.setMaxAliasesForCollections(1000); // files/other-charts.yaml
         return new org.yaml.snakeyaml.Yaml(new SafeConstructor(options));
     }
 }

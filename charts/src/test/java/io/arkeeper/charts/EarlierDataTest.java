@@ -1,0 +1,111 @@
+package io.arkeeper.charts;
+
+import static io.arkeeper.charts.InProcessHelm.HELM;
+import static io.arkeeper.charts.Release.MYZK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A parent's release that had another ZooKeeper chart never gets an empty ensemble by accident. */
+class EarlierDataTest {
+
+    private static final Instant NOW = Instant.EPOCH;
+    private static final String OWN_SET = "StatefulSet/myzk-zookeeper";
+
+    private Upgrades release;
+
+    @BeforeEach
+    void parent(@TempDir Path directory) {
+        release = new Upgrades(MYZK.of(ParentChart.in(directory)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"myzk-zookeeper", "renamed"})
+    void aStatefulSetOfTheRelease_mustBeAdopted(String name) {
+        statefulSet(name, "myzk");
+
+        assertThat(release.problems("", NOW)).singleElement().asString()
+                .contains("'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml'");
+    }
+
+    @Test
+    void claimsWithoutAStatefulSet_mustBeAdoptedOrGivenUp() throws Exception {
+        claim("data-myzk-zookeeper-0", "");
+        claim("data-myzk-zookeeper-1", "");
+        claim("data-bitnami-0", "app.kubernetes.io/instance: myzk, app.kubernetes.io/component: zookeeper");
+        claim("data-incubator-0", "release: myzk, app: zookeeper");
+
+        assertThat(release.problems("", NOW)).map(problem -> problem.replaceFirst(".*'arkeeper adopt (\\S+) .*", "$1"))
+                .containsExactly("myzk-zookeeper", "bitnami", "incubator");
+        assertThat(release.render("zookeeper: {startEmpty: true}", NOW).objects()).containsKey(OWN_SET);
+    }
+
+    @Test
+    void objectsOfOtherReleasesAndApplications_areNoProblem() throws Exception {
+        statefulSet("other-zookeeper", "other");
+        claim("data-other-zookeeper-0", "release: other, app: zookeeper");
+        claim("data-myzk-solr-0", "release: myzk, app: solr");
+
+        assertThat(release.render("", NOW).objects()).containsKey(OWN_SET);
+    }
+
+    @Test
+    void anUnfinishedAdoption_isRefused() {
+        adoption("PREPARING");
+
+        assertThat(release.problems("", NOW)).containsExactly("the adoption of myzk-zookeeper is not finished; run the same 'arkeeper adopt' command again");
+    }
+
+    @Test
+    void afterAnAdoption_onlyTheFirstStartMustFitItsClaims() throws Exception {
+        adoption("MOVED");
+
+        assertThat(release.problems("", NOW)).singleElement().asString()
+                .startsWith("the members would use 3 claims datadir-myzk-zookeeper-N, but 'arkeeper adopt' has prepared 1 claim datadir-myzk-zookeeper-N;");
+        release.upgrade("zookeeper: {replicaCount: 1}", NOW);
+        assertThat(release.render("", NOW).at(OWN_SET, "spec", "replicas").getAsInt()).isEqualTo(3);
+    }
+
+    /** With --copy, so the old claim stays. */
+    private void adoption(String step) {
+        claim("data-myzk-zookeeper-0", "");
+        claim("datadir-myzk-zookeeper-0", "");
+        JsonElement record = Yaml.document("""
+                old: myzk-zookeeper
+                step: %s
+                newSet: {metadata: {name: myzk-zookeeper}, spec: {replicas: 1, volumeClaimTemplates: [{metadata: {name: datadir}}]}}
+                """.formatted(step));
+        put("{kind: ConfigMap, metadata: {name: myzk-adoption}, data: {adoption.json: '%s'}}".formatted(record));
+    }
+
+    private void statefulSet(String name, String ofRelease) {
+        put("""
+                kind: StatefulSet
+                metadata: {name: %s, annotations: {meta.helm.sh/release-name: %s}}
+                spec: {replicas: 1, template: {spec: {containers: [{name: zookeeper}]}}}
+                """.formatted(name, ofRelease));
+    }
+
+    private void claim(String name, String labels) {
+        put("{kind: PersistentVolumeClaim, metadata: {name: %s, labels: {%s}}}".formatted(name, labels));
+    }
+
+    private void put(String yaml) {
+        release.put(Yaml.document(yaml).getAsJsonObject(), NOW);
+    }
+}

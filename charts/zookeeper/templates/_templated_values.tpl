@@ -1,0 +1,19 @@
+{{/*
+Bitnami's chart renders these values as templates, also accepts them as YAML in a text, and reads logLevel in any case.
+Takes root, and the values that were found, by path.
+*/}}
+{{- define "zookeeper.renderValues" -}}
+{{- $values := .root.Values -}}
+{{- $context := set (omit .root "Values") "Values" .root.translation.given -}}
+{{- range $section := list $values $values.service $values.serviceAccount .found -}}
+{{- range $key, $value := pick (ternary $section dict (kindIs "map" $section)) "affinity" "annotations" "commonAnnotations" "commonLabels" "extraEnvVars" "extraVolumeMounts" "extraVolumes" "hostAliases" "nodeSelector" "podAnnotations" "podLabels" "service.headless" "tolerations" "topologySpreadConstraints" -}}
+{{- $yaml := ternary $value (toYaml $value) (kindIs "string" $value) -}}
+{{- if and $value (or (kindIs "string" $value) (contains "{{" $yaml)) -}}
+{{- $_ := set $section $key (dig "value" $value (fromYaml (print "value:" (tpl $yaml $context | nindent 2)))) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- if kindIs "string" $values.logLevel -}}
+{{- $_ := set $values "logLevel" (upper $values.logLevel) -}}
+{{- end -}}
+{{- end -}}

@@ -5,21 +5,12 @@ import static io.arkeeper.charts.Release.MYZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart in a parent that was written for Bitnami's chart. */
 class DropInTest {
@@ -49,8 +40,10 @@ class DropInTest {
 
         Manifest manifest = HELM.render(MYZK.of(parent).with("zookeeper: {" + values + "}"));
 
-        assertThat(manifest.at("ConfigMap/parent", "data", "read").getAsString()).isEqualTo(read);
-        assertThat(manifest.at("Service/" + read.split(" ", -1)[1], "spec", "ports").getAsJsonArray())
+        assertThat(manifest.at("ConfigMap/parent", "data", "read").getAsString())
+                .isEqualTo(read);
+        assertThat(manifest.at("Service/" + read.split(" ", -1)[1], "spec", "ports")
+                        .getAsJsonArray())
                 .map(JsonElement::getAsJsonObject)
                 .map(port -> port.get("name").getAsString() + "=" + port.get("port"))
                 .containsExactly(ports.split(" "));
@@ -64,30 +57,48 @@ class DropInTest {
                   name: {{ with .Values.zookeeper }}{{ .basePath }}{{ .service.scheme }}{{ .persistence.mountPath }}{{ end }}
                 """);
 
-        assertThat(HELM.render(MYZK.of(parent).with("zookeeper: {basePath: a, service: {scheme: b}, persistence: {mountPath: c}, server: ''}")).objects())
+        assertThat(HELM.render(
+                                MYZK.of(parent)
+                                        .with(
+                                                "zookeeper: {basePath: a, service: {scheme: b}, persistence: {mountPath: c}, server: ''}"))
+                        .objects())
                 .containsKey("ConfigMap/abc");
     }
 
     @Test
     void misspeltKeys_areRefusedAmongBitnamisValues() {
-        Release release = MYZK.of(ParentChart.in(directory)).with("zookeeper: {persistence: {sizes: 1Gi}, replicaCont: 3, servrs: 5, tls: {active: true}}");
+        Release release = MYZK.of(ParentChart.in(directory))
+                .with("zookeeper: {persistence: {sizes: 1Gi}, replicaCont: 3, servrs: 5, tls: {active: true}}");
 
-        assertThat(Refusal.problems(HELM, release)).containsExactly(
-                "unknown value 'persistence.sizes': did you mean 'persistence.size'?",
-                "unknown value 'replicaCont': did you mean 'replicaCount'?",
-                "unknown value 'servrs': did you mean 'servers'?",
-                "tls.active is not a value of this chart; remove it ('helm show values' lists all values)");
+        assertThat(Refusal.problems(HELM, release))
+                .containsExactly(
+                        "unknown value 'persistence.sizes': did you mean 'persistence.size'?",
+                        "unknown value 'replicaCont': did you mean 'replicaCount'?",
+                        "unknown value 'servrs': did you mean 'servers'?",
+                        "tls.active is not a value of this chart; remove it ('helm show values' lists all values)");
     }
 
     /** If this fails, a template includes zookeeper.NAME and must include arkeeper.NAME. */
     @Test
     void theParentsNamedTemplates_doNotReplaceThoseOfTheChart() throws Exception {
         StringBuilder definitions = new StringBuilder();
-        for (String name : List.of("name", "fullname", "labels", "selectorLabels", "image", "serviceAccountName", "storageClass", "connectString")) {
-            definitions.append("{{ define \"zookeeper.%s\" }}{{ fail \"the parent's %s\" }}{{ end }}".formatted(name, name));
+        for (String name : List.of(
+                "name",
+                "fullname",
+                "labels",
+                "selectorLabels",
+                "image",
+                "serviceAccountName",
+                "storageClass",
+                "connectString")) {
+            definitions.append(
+                    "{{ define \"zookeeper.%s\" }}{{ fail \"the parent's %s\" }}{{ end }}".formatted(name, name));
         }
         Release parent = MYZK.of(ParentChart.withTemplate(directory, definitions.toString()));
 
-        assertThat(HELM.render(MYZK.with(StrictFieldsTest.EVERYTHING)).differencesTo(HELM.render(parent.with("zookeeper:\n" + StrictFieldsTest.EVERYTHING.indent(2))))).isEmpty();
+        assertThat(HELM.render(MYZK.with(StrictFieldsTest.EVERYTHING))
+                        .differencesTo(
+                                HELM.render(parent.with("zookeeper:\n" + StrictFieldsTest.EVERYTHING.indent(2)))))
+                .isEmpty();
     }
 }

@@ -1,24 +1,15 @@
 package io.arkeeper.charts;
 
-import static io.arkeeper.charts.InProcessHelm.HELM;
 import static io.arkeeper.charts.Release.MYZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A parent's release that had another ZooKeeper chart never gets an empty ensemble by accident. */
@@ -39,8 +30,11 @@ class EarlierDataTest {
     void aStatefulSetOfTheRelease_mustBeAdopted(String name) {
         statefulSet(name, "myzk");
 
-        assertThat(release.problems("", NOW)).singleElement().asString()
-                .contains("'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml'");
+        assertThat(release.problems("", NOW))
+                .singleElement()
+                .asString()
+                .contains(
+                        "'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml'");
     }
 
     @Test
@@ -50,9 +44,11 @@ class EarlierDataTest {
         claim("data-bitnami-0", "app.kubernetes.io/instance: myzk, app.kubernetes.io/component: zookeeper");
         claim("data-incubator-0", "release: myzk, app: zookeeper");
 
-        assertThat(release.problems("", NOW)).map(problem -> problem.replaceFirst(".*'arkeeper adopt (\\S+) .*", "$1"))
+        assertThat(release.problems("", NOW))
+                .map(problem -> problem.replaceFirst(".*'arkeeper adopt (\\S+) .*", "$1"))
                 .containsExactly("myzk-zookeeper", "bitnami", "incubator");
-        assertThat(release.render("zookeeper: {startEmpty: true}", NOW).objects()).containsKey(OWN_SET);
+        assertThat(release.render("zookeeper: {startEmpty: true}", NOW).objects())
+                .containsKey(OWN_SET);
     }
 
     @Test
@@ -68,17 +64,23 @@ class EarlierDataTest {
     void anUnfinishedAdoption_isRefused() {
         adoption("PREPARING");
 
-        assertThat(release.problems("", NOW)).containsExactly("the adoption of myzk-zookeeper is not finished; run the same 'arkeeper adopt' command again");
+        assertThat(release.problems("", NOW))
+                .containsExactly(
+                        "the adoption of myzk-zookeeper is not finished; run the same 'arkeeper adopt' command again");
     }
 
     @Test
     void afterAnAdoption_onlyTheFirstStartMustFitItsClaims() throws Exception {
         adoption("MOVED");
 
-        assertThat(release.problems("", NOW)).singleElement().asString()
-                .startsWith("the members would use 3 claims datadir-myzk-zookeeper-N, but 'arkeeper adopt' has prepared 1 claim datadir-myzk-zookeeper-N;");
+        assertThat(release.problems("", NOW))
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "the members would use 3 claims datadir-myzk-zookeeper-N, but 'arkeeper adopt' has prepared 1 claim datadir-myzk-zookeeper-N;");
         release.upgrade("zookeeper: {replicaCount: 1}", NOW);
-        assertThat(release.render("", NOW).at(OWN_SET, "spec", "replicas").getAsInt()).isEqualTo(3);
+        assertThat(release.render("", NOW).at(OWN_SET, "spec", "replicas").getAsInt())
+                .isEqualTo(3);
     }
 
     /** With --copy, so the old claim stays. */

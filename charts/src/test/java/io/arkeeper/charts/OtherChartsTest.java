@@ -1,7 +1,5 @@
 package io.arkeeper.charts;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import java.util.stream.Gatherers;
 import static io.arkeeper.charts.InProcessHelm.HELM;
 import static io.arkeeper.charts.Release.MYZK;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,24 +8,21 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Values of other ZooKeeper charts are translated, ignored or refused by files/other-charts.yaml. */
 class OtherChartsTest {
 
     private static Map<String, JsonElement> rules() throws IOException {
-        return Yaml.document(Files.readString(Release.CHART.resolve("files/other-charts.yaml"))).getAsJsonObject().asMap();
+        return Yaml.document(Files.readString(Release.CHART.resolve("files/other-charts.yaml")))
+                .getAsJsonObject()
+                .asMap();
     }
 
     @Test
@@ -37,8 +32,12 @@ class OtherChartsTest {
         assertThat(rules()).allSatisfy((path, rule) -> {
             assertThat(known).doesNotContain(path.replaceFirst("=.*", ""));
             // An unquoted comma would cut a reason short and make a key of its rest.
-            assertThat(rule.getAsJsonObject().keySet()).isSubsetOf("to", "unit", "set", "convert", "cpu", "memory", "partOf", "ignore", "refuse", "unless");
-            assertThat(targets(rule.getAsJsonObject())).map(to -> to.replaceFirst("^(extraConfig|merge\\.\\w+)\\..*", "$1")).isSubsetOf(known);
+            assertThat(rule.getAsJsonObject().keySet())
+                    .isSubsetOf(
+                            "to", "unit", "set", "convert", "cpu", "memory", "partOf", "ignore", "refuse", "unless");
+            assertThat(targets(rule.getAsJsonObject()))
+                    .map(to -> to.replaceFirst("^(extraConfig|merge\\.\\w+)\\..*", "$1"))
+                    .isSubsetOf(known);
         });
     }
 
@@ -50,7 +49,11 @@ class OtherChartsTest {
             return List.of();
         }
         JsonElement to = rule.get("to");
-        return to.isJsonArray() ? to.getAsJsonArray().asList().stream().map(JsonElement::getAsString).toList() : List.of(to.getAsString());
+        return to.isJsonArray()
+                ? to.getAsJsonArray().asList().stream()
+                        .map(JsonElement::getAsString)
+                        .toList()
+                : List.of(to.getAsString());
     }
 
     /** Each pair of lines: their values, then ours. */
@@ -98,7 +101,11 @@ class OtherChartsTest {
 
                 replicaCount: 3, global: {compatibility: {openshift: {adaptSecurityContext: force}}}
                 merge: {pod: &any {spec: {securityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}}}, test: *any}
-                """.lines().filter(line -> !line.isEmpty()).map(line -> "{" + line + "}").gather(Gatherers.windowFixed(2)).toList();
+                """.lines()
+                .filter(line -> !line.isEmpty())
+                .map(line -> "{" + line + "}")
+                .gather(Gatherers.windowFixed(2))
+                .toList();
     }
 
     @ParameterizedTest
@@ -125,19 +132,30 @@ class OtherChartsTest {
 
         assertThat(Refusal.problems(HELM, MYZK.with(values)))
                 .map(problem -> problem.replaceFirst(" cannot be translated: .+", ""))
-                .containsExactlyInAnyOrder("auth.client.enabled", "auth.quorum.enabled", "allowAnonymousLogin", "tls.client.enabled", "networkPolicy.allowExternal",
-                        "persistence.existingClaim", "persistence.enabled", "extraEnvVars.ZOO_TLS_CLIENT_ENABLE", "configuration", "namespaceOverride");
+                .containsExactlyInAnyOrder(
+                        "auth.client.enabled",
+                        "auth.quorum.enabled",
+                        "allowAnonymousLogin",
+                        "tls.client.enabled",
+                        "networkPolicy.allowExternal",
+                        "persistence.existingClaim",
+                        "persistence.enabled",
+                        "extraEnvVars.ZOO_TLS_CLIENT_ENABLE",
+                        "configuration",
+                        "namespaceOverride");
     }
 
     @Test
     void anInvalidValue_isNamedAsTheUserWroteIt() {
         assertThat(Refusal.problems(HELM, MYZK.with("autopurge: {snapRetainCount: 1}")))
-                .containsExactly("snapRetain (from autopurge.snapRetainCount) is 1, expected a whole number, 3 or more; correct it");
+                .containsExactly(
+                        "snapRetain (from autopurge.snapRetainCount) is 1, expected a whole number, 3 or more; correct it");
     }
 
     @Test
     void theNotes_listWhatHappenedToEachValue_butNoPassword() throws Exception {
-        Release release = MYZK.with("{replicaCount: 3, heapSize: 1024, storage: 1Gi, persistence: {size: 8Gi}, auth: {clientPassword: s3cret}}");
+        Release release = MYZK.with(
+                "{replicaCount: 3, heapSize: 1024, storage: 1Gi, persistence: {size: 8Gi}, auth: {clientPassword: s3cret}}");
 
         assertThat(HELM.notes(release)).contains("""
                 Values of another chart
@@ -154,8 +172,10 @@ class OtherChartsTest {
 
     @Test
     void variablesOfOtherImages_areNamedInTheNotes() throws Exception {
-        assertThat(HELM.notes(MYZK.with("extraEnv: [{name: JVMFLAGS, value: -Da=b}, {name: ZOO_TICK_TIME, value: '1'}]")))
-                .contains("WARNING: extraEnv has JVMFLAGS, which other images read and members do not; move it to extraEnvVars")
+        assertThat(HELM.notes(
+                        MYZK.with("extraEnv: [{name: JVMFLAGS, value: -Da=b}, {name: ZOO_TICK_TIME, value: '1'}]")))
+                .contains(
+                        "WARNING: extraEnv has JVMFLAGS, which other images read and members do not; move it to extraEnvVars")
                 .contains("extraEnv has ZOO_TICK_TIME, which other images read and members do not; set tickTimeMs.\n");
     }
 }

@@ -19,7 +19,8 @@ final class ParentChart {
     }
 
     static Path withTemplate(Path directory, String template) throws IOException {
-        Files.writeString(Files.createDirectories(directory.resolve("templates")).resolve("own.yaml"), template);
+        Files.writeString(
+                Files.createDirectories(directory.resolve("templates")).resolve("own.yaml"), template);
         return in(directory);
     }
 

@@ -79,7 +79,8 @@ abstract class RealHelmContract {
     @Test
     void objectsOfASubchart_areThoseOfHelmInProcess() throws Exception {
         Release release = MYZK.of(ParentChart.in(directory))
-                .with("{zookeeper: {enabled: true, servers: 5, minAvailable: null, service: {port: 2182}, commonLabels: {a: '{{ .Release.Name }}'}}, global: {a: b}}");
+                .with(
+                        "{zookeeper: {enabled: true, servers: 5, minAvailable: null, service: {port: 2182}, commonLabels: {a: '{{ .Release.Name }}'}}, global: {a: b}}");
 
         assertThat(HELM.render(release).differencesTo(helm.render(release))).isEmpty();
     }

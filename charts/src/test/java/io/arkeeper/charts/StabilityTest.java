@@ -147,8 +147,11 @@ class StabilityTest {
      * other templates read them, and keeps the storage class, which an upgrade cannot change. The third reads objects
      * from the cluster, if there is one. The fourth renders values that are templates in Bitnami's chart.
      */
-    private static final Set<Path> EXCEPT =
-            Set.of(Path.of("secret-tls.yaml"), Path.of("_globals.tpl"), Path.of("_cluster.tpl"), Path.of("_templated_values.tpl"));
+    private static final Set<Path> EXCEPT = Set.of(
+            Path.of("secret-tls.yaml"),
+            Path.of("_globals.tpl"),
+            Path.of("_cluster.tpl"),
+            Path.of("_templated_values.tpl"));
 
     private static JsonElement podTemplate(Manifest manifest) {
         return manifest.at(STATEFUL_SET, "spec", "template");

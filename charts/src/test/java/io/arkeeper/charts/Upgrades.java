@@ -111,7 +111,9 @@ final class Upgrades {
         JsonObject all = objects.deepCopy();
         objects.asMap().forEach((key, object) -> all.asMap()
                 .computeIfAbsent(key.replaceFirst("/.*", "/"), kind -> Yaml.document("items: []"))
-                .getAsJsonObject().getAsJsonArray("items").add(object));
+                .getAsJsonObject()
+                .getAsJsonArray("items")
+                .add(object));
         return all;
     }
 
@@ -120,7 +122,8 @@ final class Upgrades {
         try (Stream<Path> files = Files.walk(copy.chart())) {
             for (Path file : files.toList()) {
                 if (file.endsWith("Chart.yaml")) {
-                    Files.writeString(file.resolveSibling("cluster.json"), withLists().toString());
+                    Files.writeString(
+                            file.resolveSibling("cluster.json"), withLists().toString());
                 } else if (file.endsWith("_cluster.tpl")) {
                     replace(file, Map.of(HAS_CLUSTER, "if true", FOUND, FOUND));
                 } else if (file.endsWith("secret-tls.yaml")) {

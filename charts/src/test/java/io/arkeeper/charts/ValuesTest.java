@@ -117,7 +117,7 @@ class ValuesTest {
                         CONTAINER + "resources.limits: absent -> {\"ephemeral-storage\":\"1000000\"}"),
                 example("storage", "storage: 10Gi", CLAIM + "resources.requests.storage: 50Gi -> 10Gi"),
                 example("startEmpty", "startEmpty: true"),
-example("storageClass", "storageClass: fast", CLAIM + "storageClassName: absent -> fast"),
+                example("storageClass", "storageClass: fast", CLAIM + "storageClassName: absent -> fast"),
                 example(
                         "clientPort",
                         "clientPort: 12181",

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.adopt.kube;
 
+import io.arkeeper.core.report.Coverage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.adopt.Adoption;
@@ -35,9 +36,8 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delayExit(ended)));
         try {
-            running.all()
-                    .forEach(
-                            server -> kills.put(server.pod(), server.container().prepareKill()));
+            running.all().forEach(server -> kills.put(server.pod(), server.container().prepareKill()));
+kills.values().forEach(ServerContainer::awaitPrepared);
             List<String> pods = OldSet.pods(move.namespace(), move.old()).stream()
                     .map(Trees::name)
                     .toList();
@@ -69,7 +69,7 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
         CompletableFuture<Boolean> stopped = ParallelRequests.ask(() -> {
             while (!ended.get()) {
                 AdoptionState state = adoption.state();
-                if (state.isHeld() || state.isSwitched()) {
+                if (state.old().coverage() == Coverage.VERIFIED || state.isHeld() || state.isSwitched()) {
                     stop(leader, kills);
                     return true;
                 }

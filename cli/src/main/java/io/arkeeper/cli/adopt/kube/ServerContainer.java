@@ -1,5 +1,7 @@
 package io.arkeeper.cli.adopt.kube;
 
+import java.util.concurrent.TimeUnit;
+import io.arkeeper.cli.kube.ParallelRequests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.adopt.OldCredentialFiles;
@@ -21,7 +23,9 @@ import java.util.stream.Stream;
 /** The container in which an old server runs. It needs a POSIX shell and its basic tools, and no {@code nc}. */
 record ServerContainer(Cluster cluster, PodName pod, String pid) implements OldCredentialFiles.Source {
 
-    private static final String FIND = """
+    private static final int START_SECONDS = 10;
+
+private static final String FIND = """
             cd /proc && for pid in [0-9]*; do
                 grep -qx java $pid/comm && tr '\\0' '\\n' <$pid/cmdline | grep -qxE "$1" && echo $pid && exit
             done 2>/dev/null
@@ -32,7 +36,7 @@ record ServerContainer(Cluster cluster, PodName pod, String pid) implements OldC
             """;
 
     /** Process 1 ignores KILL from inside its container, and a JVM ends at TERM. A lost connection kills nothing. */
-    private static final String KILL = "read order && kill -KILL $1; [ -n \"$order\" ] && kill -TERM $1";
+    private static final String KILL = "echo; read order && kill -KILL $1; [ -n \"$order\" ] && kill -TERM $1";
 
     /** Tries the container named like the server first: sidecars may come before it, and may have no shell. */
     static ServerContainer find(Namespace namespace, Tree pod) throws IOException {
@@ -70,7 +74,15 @@ record ServerContainer(Cluster cluster, PodName pod, String pid) implements OldC
         return cluster.exec(pod, shell(KILL, pid));
     }
 
-    private static List<String> shell(String script, String... arguments) {
+    /** Starting a program takes the container runtime a while, which must not fall into the switch. */
+static void awaitPrepared(PodProcess kill) {
+ParallelRequests.ask(() -> {
+try { return kill.output().read(); } catch (IOException e) { return -1; // the kubelet then stops the server
+}
+}).completeOnTimeout(-1, START_SECONDS, TimeUnit.SECONDS).join();
+}
+
+private static List<String> shell(String script, String... arguments) {
         return Stream.concat(Stream.of("sh", "-c", script, "sh"), Stream.of(arguments))
                 .toList();
     }

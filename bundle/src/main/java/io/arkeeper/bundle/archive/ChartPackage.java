@@ -1,5 +1,8 @@
 package io.arkeeper.bundle.archive;
 
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import java.util.zip.GZIPInputStream;
+import java.io.ByteArrayInputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
@@ -32,6 +35,7 @@ final class ChartPackage {
 
     private static final String METADATA = "Chart.yaml";
     private static final String IGNORE = ".helmignore";
+    private static final int LARGEST = 16 << 20; // bytes, unpacked; Helm stores a release in 1 MiB, packed
 
     private final SortedMap<String, byte[]> files;
     private final Map<?, ?> metadata;
@@ -58,6 +62,29 @@ final class ChartPackage {
             }
         }
         return new ChartPackage(files, yaml(directory.resolve(METADATA).toString(), files.get(METADATA)));
+    }
+
+    /** Reads what {@link #packed} wrote. */
+    static ChartPackage unpack(byte[] packed) {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(packed));
+                TarArchiveInputStream tar = new TarArchiveInputStream(new ByteArrayInputStream(gzip.readNBytes(LARGEST)), UTF_8.name())) {
+            if (gzip.read() >= 0) {
+                throw new IOException("it has more than %d bytes".formatted(LARGEST));
+            }
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                files.put(entry.getName().substring(entry.getName().indexOf('/') + 1), tar.readAllBytes());
+            }
+        } catch (IOException e) {
+            throw new BundleFailure(BundleFailure.Kind.BAD_INPUT, "the chart cannot be unpacked: " + e.getMessage(), e);
+        }
+        return new ChartPackage(files, yaml(METADATA, files.getOrDefault(METADATA, new byte[0])));
+    }
+
+    ChartPackage with(String file, String text) {
+        SortedMap<String, byte[]> more = new TreeMap<>(files);
+        more.put(file, text.getBytes(UTF_8));
+        return new ChartPackage(more, metadata);
     }
 
     /**

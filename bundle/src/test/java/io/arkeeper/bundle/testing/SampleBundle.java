@@ -40,6 +40,11 @@ public final class SampleBundle {
         return new SampleBundle(directory, image, chart(directory.resolve("chart")));
     }
 
+    /** With the project's chart instead of a small one. */
+    public SampleBundle withRealChart() {
+        return new SampleBundle(directory, image, Path.of("..", "charts", "zookeeper"));
+    }
+
     private static Path chart(Path directory) throws IOException {
         Files.createDirectories(directory.resolve("templates"));
         Files.writeString(directory.resolve("Chart.yaml"), """

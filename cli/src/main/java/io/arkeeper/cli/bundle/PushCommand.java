@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
         name = "push",
         description = {
             "Push image, chart and signatures to a registry, byte for byte, and write chart values to pull from there.",
+            "Also push a relocated copy of the chart, which needs no such values.",
             "It can be stopped and run again at any time; only what is missing is sent."
         },
         mixinStandardHelpOptions = true,
@@ -175,26 +176,30 @@ final class PushCommand implements Callable<Integer> {
                         new PushItem(address.repository(artifact.repository()), artifact.tag(), artifact.root()))
                 .toList();
         reporter.say("%s to %s".formatted(content.name().familiar(), address));
+        // The dot avoids clashes with names of ensembles.
+        JournalDirectory journal = new JournalDirectory(cli.state().resolve(".uploads"));
         Push push = new Push(
                 client,
                 bundle.layout(),
-                new JournalDirectory(cli.state().resolve(".uploads")), // the dot avoids clashes with names of ensembles
+                journal,
                 new PushProgress(reporter, System::nanoTime),
                 jobs,
                 mountFrom);
+        RegistryValues overlay = overlay(content, address);
         PushReport report;
+        Optional<Artifact> relocated = Optional.empty();
         try (StopSignal signal = StopSignal.calls(push::stop, LAST_PIECES)) {
             try {
                 report = push.run(items);
+if (content.chart().isPresent()) { relocated = new ChartRelocation(client, journal, reporter).push(content.chart().get(), bundle.layout(), overlay); }
             } catch (InterruptedException e) {
                 reporter.say("stopped; run the same command again to continue");
                 reporter.event(PushReporter.named("stopped").done());
                 return STOPPED;
             }
         }
-        RegistryValues overlay = overlay(content, address);
         write(valuesOut, overlay.yaml());
-        printResult(reporter, new PushResult(content, address, pulled(address), overlay, report, valuesOut));
+        printResult(reporter, new PushResult(content, relocated, address, pulled(address), overlay, report, valuesOut));
         return 0;
     }
 

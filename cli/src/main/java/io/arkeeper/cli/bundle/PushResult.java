@@ -14,7 +14,7 @@ import java.util.SortedMap;
 
 /** What a push did, and what to do next. */
 record PushResult(
-        PushableContent content,
+        PushableContent content, Optional<Artifact> relocated,
         RegistryAddress pushed,
         RegistryAddress pulled,
         RegistryValues overlay,
@@ -28,6 +28,10 @@ record PushResult(
         content.chart().ifPresent(chart -> {
             lines.add("chart: " + there(chart));
             lines.add("       " + chart.root().digest());
+        });
+        relocated.ifPresent(chart -> {
+            lines.add("relocated chart, which names this image and needs no values file:");
+            lines.add("       oci://%s/%s --version %s".formatted(pulled.host(), pulled.repository(chart.repository()), chart.tag()));
         });
         if (!content.signatures().isEmpty()) {
             lines.add("signatures: " + content.signatures().size());
@@ -56,6 +60,10 @@ record PushResult(
         return "helm install NAME %s%s -f %s".formatted(where, tls, values);
     }
 
+    private SortedMap<String, Object> json(Artifact chart) {
+        return JsonWriter.object().put("registry", pulled.host()).put("repository", pulled.repository(chart.repository())).put("tag", chart.tag()).put("digest", chart.root().digest().toString()).done();
+    }
+
     SortedMap<String, Object> event() {
         return PushReporter.named("done")
                 .put(
@@ -66,13 +74,7 @@ record PushResult(
                                 .put("tag", content.image().tag())
                                 .put("digest", overlay.digest().toString())
                                 .done())
-                .put("chart", content.chart().map(chart -> JsonWriter.object()
-                        .put("registry", pulled.host())
-                        .put("repository", pulled.repository(chart.repository()))
-                        .put("tag", chart.tag())
-                        .put("digest", chart.root().digest().toString())
-                        .done()))
-                .put("signatures", content.signatures().size())
+                .put("chart", content.chart().map(this::json)).put("relocatedChart", relocated.map(this::json)).put("signatures", content.signatures().size())
                 .put("sent", report.sent())
                 .put("present", report.present())
                 .put("mounted", report.mounted())

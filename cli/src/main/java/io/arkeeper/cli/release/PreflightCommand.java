@@ -1,5 +1,6 @@
 package io.arkeeper.cli.release;
 
+import io.arkeeper.cli.kube.preflight.TranslatedValuesCheck;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ClusterOptions;
@@ -100,6 +101,7 @@ public final class PreflightCommand extends ReleaseCommand {
                 needs, facts(connection).read(needs, connection.snapshots(name)::release), createNamespace);
         List<Check> all = new ArrayList<>(checks);
         all.addAll(secrets(connection, name, manifest));
+        all.addAll(TranslatedValuesCheck.of(manifest));
         return new PreflightReport(all);
     }
 

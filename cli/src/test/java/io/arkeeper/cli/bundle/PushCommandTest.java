@@ -1,5 +1,6 @@
 package io.arkeeper.cli.bundle;
 
+import io.arkeeper.bundle.oci.Digest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,6 +86,34 @@ final class PushCommandTest {
                 .endsWith(
                         "Next: helm install NAME oci://%s/platform/arkeeper/charts/zookeeper --version 0.1.0 --plain-http -f %s\n"
                                 .formatted(registry.host(), values));
+    }
+
+    @Test
+    void aDifferentialWithoutTheChartGivesTheSameRelocatedChart() throws Exception {
+        SampleBundle real = sample.withRealChart();
+        Path base = real.unsigned("a.ark");
+        Path differential = real.write(real.content(2, "other"), Optional.empty(), Optional.of(base), "b.ark");
+        push(base, registry.host());
+        Digest first = Digest.of(registry.manifest("arkeeper/relocated/zookeeper", "0.1.0").orElseThrow());
+
+        assertThat(push(differential, registry.host(), "--output=json").out()).contains("\"relocatedChart\":{\"digest\":\"" + first);
+        assertThat(registry.requests()).anyMatch(request -> request.startsWith("GET /v2/arkeeper/charts/zookeeper/blobs/sha256"));
+    }
+
+    @Test
+    void aRegistryThatRefusesTheRelocatedChartGetsTheRest() throws Exception {
+        registry.play(FakeRegistry.answering("POST .*/relocated/.*", 403, 403));
+
+        OfflineRun run = push(sample.withRealChart().unsigned("a.ark"), registry.host());
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.out()).contains("warning: the relocated chart was not pushed").doesNotContain("needs no values file");
+        assertThat(values).exists();
+    }
+
+    @Test
+    void aChartThatCannotNameTheImageIsNotRelocated() throws Exception {
+        assertThat(push(sample.unsigned("a.ark"), registry.host()).out()).contains("chart: ").doesNotContain("relocated");
     }
 
     @Test

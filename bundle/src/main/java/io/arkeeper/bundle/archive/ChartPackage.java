@@ -1,12 +1,10 @@
 package io.arkeeper.bundle.archive;
 
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import java.util.zip.GZIPInputStream;
-import java.io.ByteArrayInputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.JsonWriter;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -23,8 +21,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -68,7 +68,8 @@ final class ChartPackage {
     static ChartPackage unpack(byte[] packed) {
         SortedMap<String, byte[]> files = new TreeMap<>();
         try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(packed));
-                TarArchiveInputStream tar = new TarArchiveInputStream(new ByteArrayInputStream(gzip.readNBytes(LARGEST)), UTF_8.name())) {
+                TarArchiveInputStream tar =
+                        new TarArchiveInputStream(new ByteArrayInputStream(gzip.readNBytes(LARGEST)), UTF_8.name())) {
             if (gzip.read() >= 0) {
                 throw new IOException("it has more than %d bytes".formatted(LARGEST));
             }

@@ -1,6 +1,7 @@
 package io.arkeeper.bundle.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.bundle.oci.BlobSource;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
@@ -32,18 +33,25 @@ public record RelocatedChart(String repository, Descriptor root, BlobSource blob
      * @param values the content of the added file
      * @return empty for a chart whose templates do not read that file
      */
-    public static Optional<RelocatedChart> of(Descriptor original, BlobSource bundle, Download download, String values) throws IOException, InterruptedException {
+    public static Optional<RelocatedChart> of(Descriptor original, BlobSource bundle, Download download, String values)
+            throws IOException, InterruptedException {
         ImageManifest manifest = ImageManifest.read(original.digest().toString(), bundle.read(original));
         Descriptor layer = manifest.layers().getFirst();
-        BlobSource source = bundle.has(layer.digest()) ? bundle : BlobOverlay.of(Map.of(layer.digest(), download.blob(layer.digest())), bundle);
+        BlobSource source = bundle.has(layer.digest())
+                ? bundle
+                : BlobOverlay.of(Map.of(layer.digest(), download.blob(layer.digest())), bundle);
         ChartPackage chart = ChartPackage.unpack(source.read(layer));
         if (chart.files().values().stream().noneMatch(file -> new String(file, UTF_8).contains(FILE))) {
             return Optional.empty();
         }
         byte[] packed = chart.with(FILE, values).packed(Instant.EPOCH);
         Descriptor newLayer = Descriptor.of(layer.mediaType(), packed);
-        byte[] newManifest = ImageManifest.image(manifest.config(), List.of(newLayer), manifest.annotations()).bytes();
+        byte[] newManifest = ImageManifest.image(manifest.config(), List.of(newLayer), manifest.annotations())
+                .bytes();
         Descriptor root = Descriptor.of(MediaType.IMAGE_MANIFEST, newManifest);
-        return Optional.of(new RelocatedChart("arkeeper/relocated/" + chart.name(), root, BlobOverlay.of(Map.of(newLayer.digest(), packed, root.digest(), newManifest), bundle)));
+        return Optional.of(new RelocatedChart(
+                "arkeeper/relocated/" + chart.name(),
+                root,
+                BlobOverlay.of(Map.of(newLayer.digest(), packed, root.digest(), newManifest), bundle)));
     }
 }

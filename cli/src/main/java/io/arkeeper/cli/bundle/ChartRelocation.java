@@ -20,9 +20,11 @@ import java.util.Optional;
 record ChartRelocation(Registry registry, UploadJournal journal, PushReporter reporter) {
 
     /** A failure is only a warning: a registry may accept no further repository, and the chart itself works with the values file. */
-    Optional<Artifact> push(Artifact chart, BlobSource bundle, RegistryValues values) throws IOException, InterruptedException {
+    Optional<Artifact> push(Artifact chart, BlobSource bundle, RegistryValues values)
+            throws IOException, InterruptedException {
         try {
-            Optional<RelocatedChart> copy = RelocatedChart.of(chart.root(), bundle, digest -> download(chart, digest), values.yaml());
+            Optional<RelocatedChart> copy =
+                    RelocatedChart.of(chart.root(), bundle, digest -> download(chart, digest), values.yaml());
             return copy.isEmpty() ? Optional.empty() : Optional.of(upload(copy.get(), chart.tag()));
         } catch (BundleFailure e) {
             String warning = "the relocated chart was not pushed, so install with the values file: " + e.getMessage();

@@ -179,19 +179,17 @@ final class PushCommand implements Callable<Integer> {
         // The dot avoids clashes with names of ensembles.
         JournalDirectory journal = new JournalDirectory(cli.state().resolve(".uploads"));
         Push push = new Push(
-                client,
-                bundle.layout(),
-                journal,
-                new PushProgress(reporter, System::nanoTime),
-                jobs,
-                mountFrom);
+                client, bundle.layout(), journal, new PushProgress(reporter, System::nanoTime), jobs, mountFrom);
         RegistryValues overlay = overlay(content, address);
         PushReport report;
         Optional<Artifact> relocated = Optional.empty();
         try (StopSignal signal = StopSignal.calls(push::stop, LAST_PIECES)) {
             try {
                 report = push.run(items);
-if (content.chart().isPresent()) { relocated = new ChartRelocation(client, journal, reporter).push(content.chart().get(), bundle.layout(), overlay); }
+                if (content.chart().isPresent()) {
+                    relocated = new ChartRelocation(client, journal, reporter)
+                            .push(content.chart().get(), bundle.layout(), overlay);
+                }
             } catch (InterruptedException e) {
                 reporter.say("stopped; run the same command again to continue");
                 reporter.event(PushReporter.named("stopped").done());

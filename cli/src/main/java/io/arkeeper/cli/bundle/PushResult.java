@@ -14,7 +14,8 @@ import java.util.SortedMap;
 
 /** What a push did, and what to do next. */
 record PushResult(
-        PushableContent content, Optional<Artifact> relocated,
+        PushableContent content,
+        Optional<Artifact> relocated,
         RegistryAddress pushed,
         RegistryAddress pulled,
         RegistryValues overlay,
@@ -31,7 +32,8 @@ record PushResult(
         });
         relocated.ifPresent(chart -> {
             lines.add("relocated chart, which names this image and needs no values file:");
-            lines.add("       oci://%s/%s --version %s".formatted(pulled.host(), pulled.repository(chart.repository()), chart.tag()));
+            lines.add("       oci://%s/%s --version %s"
+                    .formatted(pulled.host(), pulled.repository(chart.repository()), chart.tag()));
         });
         if (!content.signatures().isEmpty()) {
             lines.add("signatures: " + content.signatures().size());
@@ -61,7 +63,12 @@ record PushResult(
     }
 
     private SortedMap<String, Object> json(Artifact chart) {
-        return JsonWriter.object().put("registry", pulled.host()).put("repository", pulled.repository(chart.repository())).put("tag", chart.tag()).put("digest", chart.root().digest().toString()).done();
+        return JsonWriter.object()
+                .put("registry", pulled.host())
+                .put("repository", pulled.repository(chart.repository()))
+                .put("tag", chart.tag())
+                .put("digest", chart.root().digest().toString())
+                .done();
     }
 
     SortedMap<String, Object> event() {
@@ -74,7 +81,9 @@ record PushResult(
                                 .put("tag", content.image().tag())
                                 .put("digest", overlay.digest().toString())
                                 .done())
-                .put("chart", content.chart().map(this::json)).put("relocatedChart", relocated.map(this::json)).put("signatures", content.signatures().size())
+                .put("chart", content.chart().map(this::json))
+                .put("relocatedChart", relocated.map(this::json))
+                .put("signatures", content.signatures().size())
                 .put("sent", report.sent())
                 .put("present", report.present())
                 .put("mounted", report.mounted())

@@ -1,6 +1,5 @@
 package io.arkeeper.cli.release;
 
-import io.arkeeper.cli.kube.preflight.TranslatedValuesCheck;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ClusterOptions;
@@ -19,6 +18,7 @@ import io.arkeeper.cli.kube.preflight.PlacementCheck;
 import io.arkeeper.cli.kube.preflight.Preflight;
 import io.arkeeper.cli.kube.preflight.Requirements;
 import io.arkeeper.cli.kube.preflight.TlsSecretCheck;
+import io.arkeeper.cli.kube.preflight.TranslatedValuesCheck;
 import io.arkeeper.cli.local.release.ChartValues;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.bundle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.arkeeper.bundle.testing.DockerRegistry;
 import io.arkeeper.bundle.testing.SampleBundle;
 import io.arkeeper.bundle.testing.Tool;
@@ -25,26 +26,40 @@ final class DependencyPageIT {
         sample.signed("arkeeper.ark");
         try (DockerRegistry registry = DockerRegistry.start(directory.resolve("registry"))) {
             Path parent = Files.createDirectory(directory.resolve("shop"));
-            Files.writeString(parent.resolve("Chart.yaml"), "apiVersion: v2\nname: shop\nversion: 1.0.0\n" + block("chart", registry));
-            Files.writeString(parent.resolve("values.yaml"), "zookeeper: {replicaCount: 5, image: {registry: docker.io, repository: bitnami/zookeeper, tag: 3.9.3}}");
+            Files.writeString(
+                    parent.resolve("Chart.yaml"),
+                    "apiVersion: v2\nname: shop\nversion: 1.0.0\n" + block("chart", registry));
+            Files.writeString(
+                    parent.resolve("values.yaml"),
+                    "zookeeper: {replicaCount: 5, image: {registry: docker.io, repository: bitnami/zookeeper, tag: 3.9.3}}");
             List<String> commands = block("registry", registry).lines().toList();
             String repository = registry.host() + "/platform/arkeeper/zookeeper";
-            String image = "image: \"%s@%s\"".formatted(repository, sample.image().index().digest());
+            String image = "image: \"%s@%s\""
+                    .formatted(repository, sample.image().index().digest());
             String chart = "oci://%s/platform/arkeeper/relocated/zookeeper --version 0.1.0".formatted(registry.host());
 
-            CliProcess.Ended push = CliProcess.run(List.of(), directory, arguments(commands.getFirst() + " --pull-secret login"));
+            CliProcess.Ended push =
+                    CliProcess.run(List.of(), directory, arguments(commands.getFirst() + " --pull-secret login"));
             assertThat(push.output()).contains(chart);
             helm.ok(directory, arguments(commands.getLast() + " --plain-http"));
 
             assertThat(helm.ok(directory, "template", "shop")).contains(image, "replicas: 5", "- name: login");
-            assertThat(helm.ok(directory, arguments("helm template --plain-http " + chart))).contains(image);
-            assertThat(helm.ok(directory, arguments("helm template --plain-http --set image.tag=next " + chart))).contains(repository + ":next");
-            assertThat(helm.ok(directory, "template", "shop", "--set", "global.imageRegistry=mirror.example.com")).contains("image: \"mirror.example.com/arkeeper/zookeeper:");
+            assertThat(helm.ok(directory, arguments("helm template --plain-http " + chart)))
+                    .contains(image);
+            assertThat(helm.ok(directory, arguments("helm template --plain-http --set image.tag=next " + chart)))
+                    .contains(repository + ":next");
+            assertThat(helm.ok(directory, "template", "shop", "--set", "global.imageRegistry=mirror.example.com"))
+                    .contains("image: \"mirror.example.com/arkeeper/zookeeper:");
         }
     }
 
     private static String block(String mark, DockerRegistry registry) {
-        return Walkthrough.of("dependency.md").blocks().stream().filter(block -> block.mark().equals(mark)).findFirst().orElseThrow().text().replace("registry.example.com", registry.host());
+        return Walkthrough.of("dependency.md").blocks().stream()
+                .filter(block -> block.mark().equals(mark))
+                .findFirst()
+                .orElseThrow()
+                .text()
+                .replace("registry.example.com", registry.host());
     }
 
     private static String[] arguments(String command) {

@@ -1,10 +1,10 @@
 package io.arkeeper.cli.bundle;
 
-import io.arkeeper.bundle.oci.Digest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.testing.FakeRegistry;
 import io.arkeeper.bundle.testing.SampleBundle;
 import io.arkeeper.bundle.testing.SampleImage;
@@ -94,10 +94,13 @@ final class PushCommandTest {
         Path base = real.unsigned("a.ark");
         Path differential = real.write(real.content(2, "other"), Optional.empty(), Optional.of(base), "b.ark");
         push(base, registry.host());
-        Digest first = Digest.of(registry.manifest("arkeeper/relocated/zookeeper", "0.1.0").orElseThrow());
+        Digest first = Digest.of(
+                registry.manifest("arkeeper/relocated/zookeeper", "0.1.0").orElseThrow());
 
-        assertThat(push(differential, registry.host(), "--output=json").out()).contains("\"relocatedChart\":{\"digest\":\"" + first);
-        assertThat(registry.requests()).anyMatch(request -> request.startsWith("GET /v2/arkeeper/charts/zookeeper/blobs/sha256"));
+        assertThat(push(differential, registry.host(), "--output=json").out())
+                .contains("\"relocatedChart\":{\"digest\":\"" + first);
+        assertThat(registry.requests())
+                .anyMatch(request -> request.startsWith("GET /v2/arkeeper/charts/zookeeper/blobs/sha256"));
     }
 
     @Test
@@ -107,13 +110,17 @@ final class PushCommandTest {
         OfflineRun run = push(sample.withRealChart().unsigned("a.ark"), registry.host());
 
         assertThat(run.exitCode()).isZero();
-        assertThat(run.out()).contains("warning: the relocated chart was not pushed").doesNotContain("needs no values file");
+        assertThat(run.out())
+                .contains("warning: the relocated chart was not pushed")
+                .doesNotContain("needs no values file");
         assertThat(values).exists();
     }
 
     @Test
     void aChartThatCannotNameTheImageIsNotRelocated() throws Exception {
-        assertThat(push(sample.unsigned("a.ark"), registry.host()).out()).contains("chart: ").doesNotContain("relocated");
+        assertThat(push(sample.unsigned("a.ark"), registry.host()).out())
+                .contains("chart: ")
+                .doesNotContain("relocated");
     }
 
     @Test

@@ -16,7 +16,8 @@ public final class TranslatedValuesCheck {
         return manifest.ofKind("ConfigMap").stream()
                 .flatMap(map -> map.tree("metadata").tree("annotations").text(ANNOTATION).stream())
                 .flatMap(String::lines)
-                .<Check>map(line -> line.startsWith("translated:") ? new Check.Ok(SUBJECT, line) : new Check.Warn(SUBJECT, line))
+                .<Check>map(line ->
+                        line.startsWith("translated:") ? new Check.Ok(SUBJECT, line) : new Check.Warn(SUBJECT, line))
                 .toList();
     }
 }

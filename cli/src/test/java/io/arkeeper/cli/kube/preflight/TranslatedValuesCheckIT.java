@@ -1,6 +1,7 @@
 package io.arkeeper.cli.kube.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.local.release.ChartRenderer;
 import io.arkeeper.cli.local.release.ChartValues;
@@ -13,7 +14,8 @@ final class TranslatedValuesCheckIT {
 
     private static List<Check> checks(String values) {
         ChartRenderer chart = new ChartRenderer(Path.of("..", "charts", "zookeeper"), Optional.empty());
-        return TranslatedValuesCheck.of(RenderedManifest.of(chart.render("myzk", "zk", new ChartValues(List.of(values)))));
+        return TranslatedValuesCheck.of(
+                RenderedManifest.of(chart.render("myzk", "zk", new ChartValues(List.of(values)))));
     }
 
     @Test
@@ -21,8 +23,9 @@ final class TranslatedValuesCheckIT {
         String own = "heap: 1G\nstorage: 1Gi\nantiAffinity: soft\n";
 
         assertThat(checks(own)).isEmpty();
-        assertThat(checks(own + "replicaCount: 5\nminServerId: 11")).containsExactly(
-                new Check.Ok("values", "translated: replicaCount -> servers=5"),
-                new Check.Warn("values", "ignored: minServerId (members choose their ids)"));
+        assertThat(checks(own + "replicaCount: 5\nminServerId: 11"))
+                .containsExactly(
+                        new Check.Ok("values", "translated: replicaCount -> servers=5"),
+                        new Check.Warn("values", "ignored: minServerId (members choose their ids)"));
     }
 }

@@ -18,6 +18,7 @@ import io.arkeeper.cli.kube.preflight.PlacementCheck;
 import io.arkeeper.cli.kube.preflight.Preflight;
 import io.arkeeper.cli.kube.preflight.Requirements;
 import io.arkeeper.cli.kube.preflight.TlsSecretCheck;
+import io.arkeeper.cli.kube.preflight.TranslatedValuesCheck;
 import io.arkeeper.cli.local.release.ChartValues;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -100,6 +101,7 @@ public final class PreflightCommand extends ReleaseCommand {
                 needs, facts(connection).read(needs, connection.snapshots(name)::release), createNamespace);
         List<Check> all = new ArrayList<>(checks);
         all.addAll(secrets(connection, name, manifest));
+        all.addAll(TranslatedValuesCheck.of(manifest));
         return new PreflightReport(all);
     }
 

@@ -1,6 +1,5 @@
 package io.arkeeper.cli.adopt.kube;
 
-import io.arkeeper.core.report.Coverage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.adopt.Adoption;
@@ -8,6 +7,7 @@ import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.core.adopt.AdoptionState;
+import io.arkeeper.core.report.Coverage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +36,10 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delayExit(ended)));
         try {
-            running.all().forEach(server -> kills.put(server.pod(), server.container().prepareKill()));
-kills.values().forEach(ServerContainer::awaitPrepared);
+            running.all()
+                    .forEach(
+                            server -> kills.put(server.pod(), server.container().prepareKill()));
+            kills.values().forEach(ServerContainer::awaitPrepared);
             List<String> pods = OldSet.pods(move.namespace(), move.old()).stream()
                     .map(Trees::name)
                     .toList();

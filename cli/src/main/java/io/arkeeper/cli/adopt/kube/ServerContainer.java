@@ -1,7 +1,5 @@
 package io.arkeeper.cli.adopt.kube;
 
-import java.util.concurrent.TimeUnit;
-import io.arkeeper.cli.kube.ParallelRequests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.adopt.OldCredentialFiles;
@@ -9,6 +7,7 @@ import io.arkeeper.cli.kube.Cluster;
 import io.arkeeper.cli.kube.Cluster.PodName;
 import io.arkeeper.cli.kube.ClusterFailure;
 import io.arkeeper.cli.kube.MemberContainer;
+import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.kube.Streams;
 import io.arkeeper.cli.local.release.Tree;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The container in which an old server runs. It needs a POSIX shell and its basic tools, and no {@code nc}. */
@@ -25,7 +25,7 @@ record ServerContainer(Cluster cluster, PodName pod, String pid) implements OldC
 
     private static final int START_SECONDS = 10;
 
-private static final String FIND = """
+    private static final String FIND = """
             cd /proc && for pid in [0-9]*; do
                 grep -qx java $pid/comm && tr '\\0' '\\n' <$pid/cmdline | grep -qxE "$1" && echo $pid && exit
             done 2>/dev/null
@@ -75,14 +75,19 @@ private static final String FIND = """
     }
 
     /** Starting a program takes the container runtime a while, which must not fall into the switch. */
-static void awaitPrepared(PodProcess kill) {
-ParallelRequests.ask(() -> {
-try { return kill.output().read(); } catch (IOException e) { return -1; // the kubelet then stops the server
-}
-}).completeOnTimeout(-1, START_SECONDS, TimeUnit.SECONDS).join();
-}
+    static void awaitPrepared(PodProcess kill) {
+        ParallelRequests.ask(() -> {
+                    try {
+                        return kill.output().read();
+                    } catch (IOException e) {
+                        return -1; // the kubelet then stops the server
+                    }
+                })
+                .completeOnTimeout(-1, START_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
 
-private static List<String> shell(String script, String... arguments) {
+    private static List<String> shell(String script, String... arguments) {
         return Stream.concat(Stream.of("sh", "-c", script, "sh"), Stream.of(arguments))
                 .toList();
     }

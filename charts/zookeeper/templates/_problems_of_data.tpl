@@ -91,6 +91,7 @@ Usage: {{ include "zookeeper.adoptAdvice" (list . "shop-zookeeper") }}
 {{- if (first .).Chart.IsRoot -}}
 move its data to a new release with 'arkeeper adopt {{ last . }} NAME -n {{ $release.Namespace }}' (docs/migrate.md)
 {{- else -}}
-first move its data with 'arkeeper adopt {{ last . }} {{ $release.Name }} -n {{ $release.Namespace }} --volumes --dependency -f arkeeper-values.yaml' (docs/dependency.md)
+{{- $name := include "arkeeper.fullname" (first .) -}}
+first move its data with 'arkeeper adopt {{ last . }} {{ $release.Name }} -n {{ $release.Namespace }} --volumes --dependency -f arkeeper-values.yaml{{ if ne $name (last .) }} --set fullnameOverride={{ $name }}{{ end }}' (docs/dependency.md)
 {{- end -}}
 {{- end -}}

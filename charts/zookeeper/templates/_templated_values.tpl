@@ -4,7 +4,11 @@ Takes root, and the values that were found, by path.
 */}}
 {{- define "zookeeper.renderValues" -}}
 {{- $values := .root.Values -}}
-{{- $context := set (omit .root "Values") "Values" .root.translation.given -}}
+{{- /* Annotations for scrapers often name the port of the metrics in this way. */ -}}
+{{- $given := deepCopy .root.translation.given -}}
+{{- $port := $values.httpPort | default .root.generated.defaults.httpPort -}}
+{{- include "zookeeper.overlay" (dict "object" $given "patch" (dict "metrics" (dict "containerPort" $port) "containerPorts" (dict "metrics" $port))) -}}
+{{- $context := set (omit .root "Values") "Values" $given -}}
 {{- range $section := list $values $values.service $values.serviceAccount .found -}}
 {{- range $key, $value := pick (ternary $section dict (kindIs "map" $section)) "affinity" "annotations" "commonAnnotations" "commonLabels" "extraEnvVars" "extraVolumeMounts" "extraVolumes" "hostAliases" "nodeSelector" "podAnnotations" "podLabels" "service.headless" "tolerations" "topologySpreadConstraints" -}}
 {{- $yaml := ternary $value (toYaml $value) (kindIs "string" $value) -}}

@@ -1,5 +1,6 @@
 package io.arkeeper.charts;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.arkeeper.charts.Release.MYZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,15 +27,15 @@ class EarlierDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"myzk-zookeeper", "renamed"})
-    void aStatefulSetOfTheRelease_mustBeAdopted(String name) {
+    @CsvSource({"myzk-zookeeper, ''", "renamed, ' --set fullnameOverride=myzk-zookeeper'"})
+    void aStatefulSetOfTheRelease_mustBeAdopted(String name, String option) {
         statefulSet(name, "myzk");
 
         assertThat(release.problems("", NOW))
                 .singleElement()
                 .asString()
                 .contains(
-                        "'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml'");
+                        "'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml" + option + "'");
     }
 
     @Test

@@ -83,8 +83,8 @@ class OtherChartsTest {
                 image: {registry: docker.io, repository: bitnamilegacy/zookeeper, tag: 3.9.3-debian-12-r21, pullSecrets: [a], PullPolicy: Never}
                 imagePullSecrets: [{name: a}], imagePullPolicy: Never
 
-                extraEnvVars: [{name: OWNER, value: '张三 of {{ .Release.Name }}'}], env: {ZK_TICK_TIME: 900}
-                extraEnv: [{name: OWNER, value: 张三 of myzk}], tickTimeMs: 900
+                extraEnvVars: [{name: OWNER, value: '张三 of {{ .Release.Name }}'}], env: {ZK_TICK_TIME: 900}, podAnnotations: {port: '{{ .Values.metrics.containerPort }}'}
+                extraEnv: [{name: OWNER, value: 张三 of myzk}], tickTimeMs: 900, podAnnotations: {port: '8080'}
 
                 metrics: {enabled: true, serviceMonitor: {enabled: true, interval: 9s}}, auth: {client: {enabled: true}, users: {existingSecret: a}}
                 serviceMonitor: {enabled: true, interval: 9s}, auth: {users: {existingSecret: a}}

@@ -30,8 +30,12 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
     }
 
     static String block(String name) throws IOException {
+        return block("migrate.md", name);
+    }
+
+    static String block(String page, String name) throws IOException {
         Matcher block = Pattern.compile("<!-- runs: " + name + " -->\n```sh\n(.*?)\n```", Pattern.DOTALL)
-                .matcher(Files.readString(CHECKOUT.resolve("docs/migrate.md")));
+                .matcher(Files.readString(CHECKOUT.resolve("docs/" + page)));
         assertThat(block.find()).as("the block " + name).isTrue();
         return block.group(1);
     }

@@ -82,6 +82,10 @@ enum OldChart {
     }
 
     void apply(Namespace namespace, int replicas) {
+        namespace.cluster().apply(namespace.name(), manifest(namespace, replicas));
+    }
+
+    String manifest(Namespace namespace, int replicas) {
         Map<String, Object> fields = new HashMap<>(
                 Map.of("ORDER", order, "FIRST_ID", firstId, "USER", user, "DATA", data, "LOG", log, "MOUNTS", mounts));
         fields.put(
@@ -93,10 +97,9 @@ enum OldChart {
                         .toList());
         fields.putAll(Map.of("REPLICAS", replicas, "IMAGE", image(namespace), "DYNAMIC", this == PRAVEGA));
         try (InputStream in = OldChart.class.getResourceAsStream("old-chart.yaml")) {
-            String manifest = Pattern.compile("@([A-Z_]+)@")
+            return Pattern.compile("@([A-Z_]+)@")
                     .matcher(new String(in.readAllBytes(), UTF_8))
                     .replaceAll(field -> fields.get(field.group(1)).toString());
-            namespace.cluster().apply(namespace.name(), manifest);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

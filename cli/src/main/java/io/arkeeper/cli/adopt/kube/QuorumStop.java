@@ -1,5 +1,7 @@
 package io.arkeeper.cli.adopt.kube;
 
+import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.command.ExitCode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.adopt.Adoption;
@@ -50,8 +52,9 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
                     pods.stream().filter(pod -> !leader.contains(pod)).toList();
             stop(others.isEmpty() ? leader : others, kills); // a single voter is its own majority
             switchAndStop(others.isEmpty() ? List.of() : leader, kills);
-        } finally {
-            ended.complete(true);
+        } catch (ClusterFailure e) {
+throw new CommandFailure(ExitCode.CLUSTER_FAILED, e.getMessage(), "the switch is not complete, so writes may have stopped; run the same command again at once");
+} finally { ended.complete(true);
             kills.values().forEach(PodProcess::close);
         }
     }

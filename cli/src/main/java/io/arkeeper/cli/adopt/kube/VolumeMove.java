@@ -34,10 +34,10 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
             new PodNames(move).prepare();
             stopOldServers();
             VolumePlan plan = journal.facts().has("plan") ? plan() : inspect();
-            prepare(plan, newSet(values(plan)));
+            prepare(plan, newSet(plan));
             journal.enter(Step.MOVED);
         }
-        requireClaims(plan(), newSet(values(plan())));
+        requireClaims(plan(), newSet(plan()));
         if (journal.mode().isForParent()) {
             leaveToParent();
         } else {
@@ -83,7 +83,8 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         }
         RenderedManifest manifest = move.release().render(values(expected(claims)));
         Tree newSet = manifest.statefulSet().orElseThrow();
-        FirstChecks checks = new FirstChecks(move);
+        expected(claims).requireFit(newSet, copies());
+FirstChecks checks = new FirstChecks(move);
         List<String> problems = new ArrayList<>(checks.misfits(newSet, running));
         old.filter(_ -> !move.journal().mode().isForParent())
                 .ifPresent(set -> problems.addAll(
@@ -145,14 +146,14 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
                         names.put(server, List.of(own.stream().map(Trees::name).toList())));
         move.timeline().tell("checking the volumes");
         SortedMap<Integer, Tree> reports =
-                pods(newSet(values(expected(claims)))).run("inspect", names);
+                pods(newSet(expected(claims))).run("inspect", names);
         reports.forEach((server, report) -> move.timeline()
                 .tell(String.join(", ", names.get(server).getFirst()) + ": " + VolumePlan.sentence(report)));
         Optional<Integer> size =
                 replicas.or(() -> move.journal().facts().number("replicas").map(Math::toIntExact));
         VolumePlan plan =
                 VolumePlan.of(claims, reports, size.map(OptionalInt::of).orElseGet(OptionalInt::empty), copies());
-        Tree newSet = newSet(values(plan));
+        Tree newSet = newSet(plan);
         List<String> used = plan.all().stream().map(Trees::name).toList();
         claims.all().stream()
                 .map(Trees::name)
@@ -241,8 +242,9 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
     }
 
     /** Under another name the members would not find the claims that were prepared, and would start empty. */
-    private Tree newSet(ChartValues values) {
-        Tree newSet = move.release().render(values).statefulSet().orElseThrow();
+    private Tree newSet(VolumePlan plan) {
+Tree newSet = move.release().render(values(plan)).statefulSet().orElseThrow();
+plan.requireFit(newSet, copies());
         move.journal()
                 .facts()
                 .child("newSet")

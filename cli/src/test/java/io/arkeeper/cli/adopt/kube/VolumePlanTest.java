@@ -57,7 +57,16 @@ final class VolumePlanTest {
         assertThat(plan.newClaims(0, NEW, true)).map(Rebinding::volume).containsExactly("", "");
     }
 
-    private VolumePlan plan(Tree report, boolean copy) {
+    @ParameterizedTest
+@CsvSource({"replicas: 5, ask for 5 voters", "volumeClaimTemplates: [], 0 volume claims"})
+void valuesCannotStartMembersWithoutTheVolumes(String change, String message) {
+Tree other = patched(NEW, Map.of("spec", tree(change).asMap()));
+plan(GOOD, false).requireFit(NEW, false);
+
+assertThatThrownBy(() -> plan(GOOD, false).requireFit(other, false)).hasMessageContaining(message);
+}
+
+private VolumePlan plan(Tree report, boolean copy) {
         return VolumePlan.of(old, Map.of(0, report), OptionalInt.empty(), copy);
     }
 }

@@ -130,7 +130,7 @@ final class AdoptIT {
             }
             try (RunningProgram adopt = page.begin(command).awaitTold("Waiting until all have stopped")) {
                 namespace.zkCli("old-zookeeper-0", "set", "/before", "last-write");
-                namespace.kubectl("scale", OldChart.SET, "--replicas=0");
+                namespace.kubectl("delete", OldChart.SET, "--cascade=orphan");
                 namespace.kubectl("delete", "pods", "-l", "release=old", "--grace-period=1");
 
                 assertThat(adopt.awaitEnd().exitCode()).as(adopt.told()).isZero();

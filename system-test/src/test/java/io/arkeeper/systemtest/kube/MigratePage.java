@@ -109,7 +109,8 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
                         "--prefix",
                         "--tail=25")
                 .output());
-        namespace.kubectl("delete", "statefulsets,pods", "--all", "--grace-period=1", "--wait=false");
+        namespace.kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
+namespace.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");
         namespace.close();
     }
 }

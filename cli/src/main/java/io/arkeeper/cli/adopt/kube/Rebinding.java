@@ -35,7 +35,10 @@ record Rebinding(Namespace namespace) {
         return claim.tree("spec").text("volumeName").orElse("");
     }
 
-    /** The volume gets the reclaim policy Retain first, and is reserved for one of the two claims at all times. */
+    /**
+     * The volume gets the reclaim policy Retain first, and is reserved for one of the two claims at all times. Kubernetes
+     * binds the new claim within 15 seconds, and its pod waits for that.
+     */
     void move(String from, Tree to) throws InterruptedException {
         String volume = volume(to);
         String name = Trees.name(to);
@@ -65,9 +68,6 @@ record Rebinding(Namespace namespace) {
                                     + " delete the claim, and run the same command again")
                             .formatted(name, volume));
         }
-        namespace.await(Kind.CLAIM, name, "bound", claim -> claim.map(ClaimView::of)
-                .filter(ClaimView::isBound)
-                .isPresent());
     }
 
     void reclaim(String volume, String policy) {

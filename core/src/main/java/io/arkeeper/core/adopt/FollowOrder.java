@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * Tells a member which ensemble to follow.
  *
- * @param addresses by host, for local members, which have no name server
+ * @param addresses by host, if members have no name server or the names are about to change
  */
 public record FollowOrder(OldServers servers, OldCredentials credentials, Map<String, String> addresses) {
     public static final String PATH = "/adopt/follow";

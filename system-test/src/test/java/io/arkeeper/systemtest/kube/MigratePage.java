@@ -107,7 +107,7 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
                         "-c",
                         "zookeeper",
                         "--prefix",
-                        "--tail=25")
+                        "--tail=10")
                 .output());
         namespace.kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
 namespace.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");

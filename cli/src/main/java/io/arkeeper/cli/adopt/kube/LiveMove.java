@@ -75,7 +75,7 @@ record LiveMove(Move move, Duration dnsTtl) {
             throw new CommandFailure(ExitCode.NOT_RUNNING, obstacle);
         });
         OldServers servers = running.configuration(old);
-        FollowOrder order = order(old, running);
+        FollowOrder order = order(old, running, Map.of());
         move.timeline()
                 .tell("%s runs %d of %s; its newest snapshot has %,d bytes"
                         .formatted(
@@ -140,10 +140,11 @@ record LiveMove(Move move, Duration dnsTtl) {
                                 sets.isEmpty() ? "none" : String.join(", ", sets)));
     }
 
-    private static FollowOrder order(OldSet old, RunningServers running) {
+    /** @param addresses for the switch, in which the old names lead to the members themselves */
+private static FollowOrder order(OldSet old, RunningServers running, Map<String, String> addresses) {
         OldCredentials credentials = OldCredentialFiles.read(
                 new OldSettings(running.settings()), running.all().getFirst().container());
-        return new FollowOrder(running.configuration(old), credentials, Map.of());
+        return new FollowOrder(running.configuration(old), credentials, addresses);
     }
 
     private void allowPeers(OldSet old, OldServers servers) {
@@ -166,7 +167,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         Optional<OldSet> serving =
                 move.oldSet().filter(old -> running.obstacle(old).isEmpty());
         if (serving.isPresent() && !adoption.state().isSwitched()) {
-            moveClients(adoption, order(serving.get(), running));
+            moveClients(adoption, order(serving.get(), running, running.addresses(serving.get())));
         } else {
             redirect();
         }
@@ -182,8 +183,8 @@ record LiveMove(Move move, Duration dnsTtl) {
         PodNames names = new PodNames(move);
         if (!adoption.state().allFollow()) {
             names.restore();
-            requireFollowing(adoption, order);
-        }
+}
+requireFollowing(adoption, order);
         for (String pod : move.members().set().orElseThrow().podNames()) {
             move.namespace().await(Kind.POD, pod, "ready", now -> now.map(PodView::of)
                     .filter(PodView::ready)

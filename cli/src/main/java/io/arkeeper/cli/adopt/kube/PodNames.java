@@ -85,7 +85,7 @@ record PodNames(Move move) {
         return move.journal().facts().has(SLICE);
     }
 
-    /** From now on, old servers and members keep their connections to each other but cannot open new ones. */
+    /** From now on, the old servers keep their connections to each other but cannot open new ones. */
     void redirect() {
         headless().filter(_ -> canMove()).ifPresent(service -> {
             move.namespace()

@@ -74,7 +74,7 @@ throw new CommandFailure(ExitCode.CLUSTER_FAILED, e.getMessage(), "the switch is
         CompletableFuture<Boolean> stopped = ParallelRequests.ask(() -> {
             while (!ended.get()) {
                 AdoptionState state = adoption.state();
-                if (state.old().coverage() == Coverage.VERIFIED || state.isHeld() || state.isSwitched()) {
+                if (hasLeaderSentAll(state)) {
                     stop(leader, kills);
                     return true;
                 }
@@ -97,7 +97,13 @@ throw new CommandFailure(ExitCode.CLUSTER_FAILED, e.getMessage(), "the switch is
         }
     }
 
-    private void stop(List<String> pods, Map<String, PodProcess> kills) {
+    /** Members cannot tell that a server is down which they never reached. Then the leader shows it by stepping down. */
+private static boolean hasLeaderSentAll(AdoptionState state) {
+boolean steppedDown = state.views().findAny().isPresent() && state.views().allMatch(old -> old.lagMillis().isEmpty());
+return steppedDown || state.old().coverage() == Coverage.VERIFIED || state.isHeld() || state.isSwitched();
+}
+
+private void stop(List<String> pods, Map<String, PodProcess> kills) {
         pods.forEach(move.namespace()::deleteQuickly);
         for (String pod : pods.stream().filter(kills::containsKey).toList()) {
             try {

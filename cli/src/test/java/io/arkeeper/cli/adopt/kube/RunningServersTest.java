@@ -38,7 +38,8 @@ final class RunningServersTest {
                 running(server(1, THREE.replace("=a", "=0.0.0.0")), server(2, THREE.replace("=b", "=0.0.0.0")));
 
         assertThat(two.configuration(OLD).text()).isEqualTo("1=a:2999:3999,2=b:2999:3999,3=c:2999:3999");
-        assertThat(two.obstacle(OLD)).isEmpty();
+        assertThat(two.addresses(OLD)).isEqualTo(Map.of("a", "10.0.0.1", "b", "10.0.0.2"));
+assertThat(two.obstacle(OLD)).isEmpty();
     }
 
     @Test
@@ -66,7 +67,6 @@ final class RunningServersTest {
                 "/data/myid", (id + "\n").repeat(2));
         return new RunningServers.Server(
                 new ServerContainer(new FakeCluster(), new PodName("zk", "old-" + (id - 1)), "7"),
-                ServerProcess.read("7", path -> files.get(path).getBytes(UTF_8)),
-                0);
+                ServerProcess.read("7", path -> files.get(path).getBytes(UTF_8)), "10.0.0." + id, 0);
     }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.systemtest;
 import static io.arkeeper.systemtest.TestAdoption.WAITS;
 import static io.arkeeper.systemtest.TestAdoption.ended;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.local.EnsembleHealth;
@@ -21,6 +22,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +108,28 @@ final class AdoptST {
 
             assertThat(ended(adopt, 0)).contains("verified: it has every write");
             test.assertNothingLost();
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void requestsThat34LacksAreRefusedUntilTheSwitch_andASingleMemberAdoptsToo() throws Exception {
+        try (TestAdoption test = new TestAdoption(root, "3.4.14")) {
+            test.startOld();
+            RunningProgram adopt = test.adopt("--set", "servers=1").awaitTold(WAITS);
+            assertThatThrownBy(() -> createContainer(test)).isInstanceOf(KeeperException.UnimplementedException.class);
+
+            test.old.stop(test.old.ids());
+
+            ended(adopt, 0);
+            assertThat(createContainer(test)).isEqualTo("/container");
+            test.assertNothingLost();
+        }
+    }
+
+    private static String createContainer(TestAdoption test) throws Exception {
+        try (ZooKeeper client = TestEnsemble.connect(test.moved.instance().connectString())) {
+            return client.create("/container", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
         }
     }
 

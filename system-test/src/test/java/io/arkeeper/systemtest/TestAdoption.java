@@ -78,7 +78,8 @@ final class TestAdoption implements AutoCloseable {
         Collection<MemberReport> members = moved.awaitState(
                         "all serve",
                         state -> state.reports().values().stream()
-                                        .filter(MemberReport::ready)
+                                        .filter(member -> member.ready()
+                                                && member.ensemble().isPresent())
                                         .count()
                                 == state.pods().size())
                 .reports()

@@ -16,7 +16,7 @@ import org.apache.zookeeper.SaslClientCallbackHandler;
  * process, where they are the new ensemble's. The constants are those of its {@code QuorumAuth}.
  */
 final class OldLogin {
-    private static final long MAGIC = 0xa0dbcafecafe1234L;
+    private static final long MAGIC = -0xa0dbcafecafe1234L;
     private static final int IN_PROGRESS = 0;
     private static final int ERROR = -1;
     private static final int LONGEST_TOKEN = 4096; // RFC 2831

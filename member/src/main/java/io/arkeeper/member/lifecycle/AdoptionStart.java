@@ -129,7 +129,9 @@ final class AdoptionStart {
                         .map(id -> old.lagMillis().isPresent()
                                 ? "follows server " + id + " of the old ensemble, without a vote"
                                 : "copies the data from server " + id + " of the old ensemble"))
-                .orElseGet(() -> "the old ensemble has no leader (%s); 'arkeeper adopt' switches once it has stopped"
-                        .formatted(old.states()));
+                .orElseGet(() -> old.hasLeader()
+                        ? "connects to the leader of the old ensemble"
+                        : "the old ensemble has no leader (%s); 'arkeeper adopt' switches once it has stopped"
+                                .formatted(old.states()));
     }
 }

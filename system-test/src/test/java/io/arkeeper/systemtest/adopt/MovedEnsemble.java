@@ -150,8 +150,14 @@ public final class MovedEnsemble implements AutoCloseable {
                     .toList();
             all.forEach(ProcessId::kill);
             await("all have ended").atMost(OldEnsemble.DEADLINE).until(() -> all.stream()
-                    .noneMatch(ProcessId::isAlive));
+                    .noneMatch(MovedEnsemble::hasThreads));
         });
+    }
+
+    /** A killed process keeps its ports until its last thread has ended. */
+    private static boolean hasThreads(ProcessId process) {
+        String[] threads = Path.of("/proc/" + process.pid(), "task").toFile().list();
+        return threads != null && threads.length > 1;
     }
 
     @Override

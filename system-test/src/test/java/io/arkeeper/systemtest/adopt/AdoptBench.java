@@ -1,0 +1,133 @@
+package io.arkeeper.systemtest.adopt;
+
+import io.arkeeper.cli.MemberTraining;
+import io.arkeeper.cli.local.MemberDistribution;
+import io.arkeeper.cli.local.PodStatus;
+import io.arkeeper.cli.terminal.Stopwatch;
+import io.arkeeper.systemtest.kube.RunningProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+
+/** For {@code scripts/bench-adopt}. The arguments are a directory, and a number of znodes for each round. */
+public final class AdoptBench {
+
+    private static final int PER_PARENT = 1000;
+    private static final int LARGE = 100_000; // more znodes need more than the default heap
+
+    private AdoptBench() {}
+
+    public static void main(String[] arguments) throws Exception {
+        Path work = Path.of(arguments[0]);
+        MemberDistribution member = new MemberDistribution(Path.of(System.getProperty("arkeeper.member")));
+        MemberTraining.train(member);
+        StringBuilder report = new StringBuilder("""
+                Three members adopt three servers of 3.8.4 with znodes of 100 bytes, one round a row. The old servers are
+                killed at once, while ZooKeeper's Java client writes without a pause at the old leader, and three more at
+                the members. A lost write or session fails the benchmark. The gap is the longest time between two
+                acknowledged writes of these three. The failover is the same for three clients of the old ensemble when
+                only its leader is killed. Memory is the highest resident size of a member.
+
+                | znodes | heap | until all follow | gap at the switch | old failover | ratio | memory |
+                |---|---|---|---|---|---|---|
+                """);
+        for (int round = 1; round < arguments.length; round++) {
+            Path root = Files.createDirectories(work.resolve("round-" + round));
+            try (OldEnsemble old = new OldEnsemble(root, "3.8.4", List.of(1, 2, 3));
+                    MovedEnsemble moved = new MovedEnsemble(root, member.home())) {
+                report.append(round(old, moved, Integer.parseInt(arguments[round])));
+            }
+        }
+        Files.writeString(work.resolve("report"), report);
+    }
+
+    private static String round(OldEnsemble old, MovedEnsemble moved, int znodes) throws Exception {
+        String heap = znodes > LARGE ? "1G" : "512M";
+        old.configure("-Xmx" + heap, "-XX:TieredStopAtLevel=4");
+        old.start(old.ids());
+        fill(old, znodes);
+        List<Integer> leader = List.of(old.leader());
+        double failover =
+                gap(old.ids().stream().map(old::clients).collect(Collectors.joining(",")), () -> old.kill(leader));
+        old.start(leader);
+        try (SessionWriter direct = new SessionWriter(old.clients(old.leader()))) {
+            Stopwatch started = Stopwatch.sinceNow();
+            RunningProgram adopt =
+                    moved.adopt(old.servers(), "--set", "heap=" + heap).awaitTold("Waiting until all");
+            double follows = seconds(started.elapsed());
+            direct.writeWithoutPause();
+            double gap = gap(moved.instance().connectString(), () -> old.kill(old.ids()));
+            direct.moveTo(moved.instance().connectString());
+            direct.awaitMore();
+            if (adopt.awaitEnd().exitCode() != 0
+                    || moved.state().reports().values().stream()
+                            .anyMatch(report -> report.znodes().orElse(0L) < znodes)) {
+                throw new IllegalStateException("not adopted whole: " + adopt.told());
+            }
+            return String.format(
+                    Locale.ROOT,
+                    "| %,d | %s | %.1f s | %.2f s | %.2f s | %.2f | %d MiB |%n",
+                    znodes,
+                    heap,
+                    follows,
+                    gap,
+                    failover,
+                    gap / failover,
+                    peakMebibytes(moved));
+        }
+    }
+
+    private static double gap(String servers, Runnable fault) throws IOException, InterruptedException {
+        try (SessionWriter first = new SessionWriter(servers);
+                SessionWriter second = new SessionWriter(servers);
+                SessionWriter third = new SessionWriter(servers)) {
+            List<SessionWriter> writers = List.of(first, second, third);
+            writers.forEach(SessionWriter::writeWithoutPause);
+            writers.forEach(SessionWriter::awaitMore);
+            fault.run();
+            writers.forEach(SessionWriter::awaitMore);
+            return writers.stream()
+                    .mapToDouble(writer -> seconds(writer.longestGap()))
+                    .max()
+                    .orElseThrow();
+        }
+    }
+
+    private static double seconds(Duration time) {
+        return time.toMillis() / 1000.0;
+    }
+
+    private static void fill(OldEnsemble old, int znodes) throws Exception {
+        try (ZooKeeper client = new ZooKeeper(old.clients(old.leader()), 60_000, _ -> {})) {
+            for (int done = 0; done < znodes; done += PER_PARENT) {
+                String parent = "/p" + done;
+                client.multi(IntStream.range(0, PER_PARENT)
+                        .mapToObj(number -> Op.create(
+                                number == 0 ? parent : parent + "/n" + number,
+                                new byte[100],
+                                ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                                CreateMode.PERSISTENT))
+                        .toList());
+            }
+        }
+    }
+
+    private static long peakMebibytes(MovedEnsemble moved) throws IOException {
+        long most = 0;
+        for (PodStatus pod : moved.instance().pods()) {
+            String status = Files.readString(
+                    Path.of("/proc/" + pod.process().orElseThrow().pid(), "status"));
+            most = Math.max(most, Long.parseLong(status.replaceFirst("(?s).*VmHWM:\\s*(\\d+).*", "$1")) / 1024);
+        }
+        return most;
+    }
+}

@@ -6,7 +6,6 @@ import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.MemberReports;
-import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
@@ -32,8 +31,9 @@ final class NewVoters {
     }
 
     AdoptionState state() {
-        List<String> pods = client.pods().stream()
-                .filter(pod -> !MemberIdentity.isObserverPod(pod))
+        List<String> all = client.pods(); // observers come last, from a StatefulSet of their own
+        List<String> pods = all.stream()
+                .filter(pod -> statefulSet(pod).equals(statefulSet(all.getFirst())))
                 .toList();
         Map<String, MemberReport> reports = new HashMap<>();
         each(pods, pod -> client.ask(pod, MemberReport.PATH, MemberClient.SHORT))
@@ -63,6 +63,10 @@ final class NewVoters {
             }
         });
         return pods.stream().filter(pod -> answers.get(pod).isSuccess()).toList();
+    }
+
+    private static String statefulSet(String pod) {
+        return pod.substring(0, pod.lastIndexOf('-'));
     }
 
     private static String json(Map<String, Object> order) {

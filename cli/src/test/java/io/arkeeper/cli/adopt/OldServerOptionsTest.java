@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class OldServerOptionsTest {
     private FollowOrder order(String config, String encoding) throws IOException {
         OldServerOptions options = new OldServerOptions();
         options.servers = Optional.of("1=a:1:2");
-        options.config = Optional.of(Files.write(root.resolve("zoo.cfg"), config.getBytes(encoding)));
+        options.config = Optional.of(Files.write(root.resolve("zoo.cfg"), config.getBytes(Charset.forName(encoding))));
         return options.orderByName(options.settings());
     }
 

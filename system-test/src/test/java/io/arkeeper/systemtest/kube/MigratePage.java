@@ -110,7 +110,7 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
                         "--tail=10")
                 .output());
         namespace.kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
-namespace.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");
+        namespace.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");
         namespace.close();
     }
 }

@@ -141,7 +141,7 @@ record LiveMove(Move move, Duration dnsTtl) {
     }
 
     /** @param addresses for the switch, in which the old names lead to the members themselves */
-private static FollowOrder order(OldSet old, RunningServers running, Map<String, String> addresses) {
+    private static FollowOrder order(OldSet old, RunningServers running, Map<String, String> addresses) {
         OldCredentials credentials = OldCredentialFiles.read(
                 new OldSettings(running.settings()), running.all().getFirst().container());
         return new FollowOrder(running.configuration(old), credentials, addresses);
@@ -183,8 +183,8 @@ private static FollowOrder order(OldSet old, RunningServers running, Map<String,
         PodNames names = new PodNames(move);
         if (!adoption.state().allFollow()) {
             names.restore();
-}
-requireFollowing(adoption, order);
+        }
+        requireFollowing(adoption, order);
         for (String pod : move.members().set().orElseThrow().podNames()) {
             move.namespace().await(Kind.POD, pod, "ready", now -> now.map(PodView::of)
                     .filter(PodView::ready)

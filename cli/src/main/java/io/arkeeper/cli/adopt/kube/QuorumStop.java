@@ -1,11 +1,11 @@
 package io.arkeeper.cli.adopt.kube;
 
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.command.ExitCode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.adopt.Adoption;
 import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
+import io.arkeeper.cli.kube.ClusterFailure;
 import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.core.adopt.AdoptionState;
@@ -53,8 +53,12 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
             stop(others.isEmpty() ? leader : others, kills); // a single voter is its own majority
             switchAndStop(others.isEmpty() ? List.of() : leader, kills);
         } catch (ClusterFailure e) {
-throw new CommandFailure(ExitCode.CLUSTER_FAILED, e.getMessage(), "the switch is not complete, so writes may have stopped; run the same command again at once");
-} finally { ended.complete(true);
+            throw new CommandFailure(
+                    ExitCode.CLUSTER_FAILED,
+                    e.getMessage(),
+                    "the switch is not complete, so writes may have stopped; run the same command again at once");
+        } finally {
+            ended.complete(true);
             kills.values().forEach(PodProcess::close);
         }
     }
@@ -98,12 +102,13 @@ throw new CommandFailure(ExitCode.CLUSTER_FAILED, e.getMessage(), "the switch is
     }
 
     /** Members cannot tell that a server is down which they never reached. Then the leader shows it by stepping down. */
-private static boolean hasLeaderSentAll(AdoptionState state) {
-boolean steppedDown = state.views().findAny().isPresent() && state.views().allMatch(old -> old.lagMillis().isEmpty());
-return steppedDown || state.old().coverage() == Coverage.VERIFIED || state.isHeld() || state.isSwitched();
-}
+    private static boolean hasLeaderSentAll(AdoptionState state) {
+        boolean steppedDown = state.views().findAny().isPresent()
+                && state.views().allMatch(old -> old.lagMillis().isEmpty());
+        return steppedDown || state.old().coverage() == Coverage.VERIFIED || state.isHeld() || state.isSwitched();
+    }
 
-private void stop(List<String> pods, Map<String, PodProcess> kills) {
+    private void stop(List<String> pods, Map<String, PodProcess> kills) {
         pods.forEach(move.namespace()::deleteQuickly);
         for (String pod : pods.stream().filter(kills::containsKey).toList()) {
             try {

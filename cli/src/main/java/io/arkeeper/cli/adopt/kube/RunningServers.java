@@ -50,7 +50,9 @@ record RunningServers(List<Server> all, List<String> unread) {
             ServerContainer container = ServerContainer.find(namespace, pod);
             ServerProcess process = ServerProcess.read(container.pid(), container);
             long bytes = container.snapshotBytes(process.settings().getOrDefault("dataDir", "."));
-            return new RunningServers(List.of(new Server(container, process, pod.tree("status").requiredText("podIP"), bytes)), List.of());
+            return new RunningServers(
+                    List.of(new Server(container, process, pod.tree("status").requiredText("podIP"), bytes)),
+                    List.of());
         } catch (IOException e) {
             return new RunningServers(
                     List.of(), List.of("%s cannot be read (%s)".formatted(Trees.name(pod), e.getMessage())));
@@ -117,13 +119,14 @@ record RunningServers(List<Server> all, List<String> unread) {
     }
 
     /** The pods' IP addresses by the hosts of the configuration. */
-Map<String, String> addresses(OldSet set) {
-Map<String, String> addresses = new TreeMap<>();
-configuration(set).all().forEach(listed -> withId(listed.id()).ifPresent(server -> addresses.put(listed.host(), server.address())));
-return addresses;
-}
+    Map<String, String> addresses(OldSet set) {
+        Map<String, String> addresses = new TreeMap<>();
+        configuration(set).all().forEach(listed -> withId(listed.id())
+                .ifPresent(server -> addresses.put(listed.host(), server.address())));
+        return addresses;
+    }
 
-Optional<Server> withId(long id) {
+    Optional<Server> withId(long id) {
         return all.stream()
                 .filter(server -> server.process().id().equals(Optional.of(id)))
                 .findFirst();

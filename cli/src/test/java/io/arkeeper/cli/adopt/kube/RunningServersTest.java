@@ -39,7 +39,7 @@ final class RunningServersTest {
 
         assertThat(two.configuration(OLD).text()).isEqualTo("1=a:2999:3999,2=b:2999:3999,3=c:2999:3999");
         assertThat(two.addresses(OLD)).isEqualTo(Map.of("a", "10.0.0.1", "b", "10.0.0.2"));
-assertThat(two.obstacle(OLD)).isEmpty();
+        assertThat(two.obstacle(OLD)).isEmpty();
     }
 
     @Test
@@ -67,6 +67,8 @@ assertThat(two.obstacle(OLD)).isEmpty();
                 "/data/myid", (id + "\n").repeat(2));
         return new RunningServers.Server(
                 new ServerContainer(new FakeCluster(), new PodName("zk", "old-" + (id - 1)), "7"),
-                ServerProcess.read("7", path -> files.get(path).getBytes(UTF_8)), "10.0.0." + id, 0);
+                ServerProcess.read("7", path -> files.get(path).getBytes(UTF_8)),
+                "10.0.0." + id,
+                0);
     }
 }

@@ -2,23 +2,30 @@ package io.arkeeper.core.adopt;
 
 import io.arkeeper.core.report.FieldReader;
 import io.arkeeper.core.report.FieldWriter;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Tells a member which ensemble to follow.
  *
  * @param addresses by host, if members have no name server or the names are about to change
+ * @param down the hosts of servers whose pods do not run; they count as ended until they answer
  */
-public record FollowOrder(OldServers servers, OldCredentials credentials, Map<String, String> addresses) {
+public record FollowOrder(
+        OldServers servers, OldCredentials credentials, Map<String, String> addresses, List<String> down) {
     public static final String PATH = "/adopt/follow";
 
     /** Bytes of its JSON; enough for a trust store with all public CAs. */
     public static final int LONGEST = 1 << 20;
 
+    public FollowOrder(OldServers servers, OldCredentials credentials, Map<String, String> addresses) {
+        this(servers, credentials, addresses, List.of());
+    }
+
     /** This order; where it has no credentials, with those of an earlier one. */
     public FollowOrder after(FollowOrder earlier) {
         return credentials.equals(OldCredentials.NONE)
-                ? new FollowOrder(servers, earlier.credentials, addresses)
+                ? new FollowOrder(servers, earlier.credentials, addresses, down)
                 : this;
     }
 
@@ -27,13 +34,15 @@ public record FollowOrder(OldServers servers, OldCredentials credentials, Map<St
         return new FollowOrder(
                 fields.parse("servers", "old servers", () -> OldServers.parse(servers)),
                 OldCredentials.from(fields),
-                fields.object("addresses").map(FieldReader::asTexts).orElse(Map.of()));
+                fields.object("addresses").map(FieldReader::asTexts).orElse(Map.of()),
+                fields.texts("down"));
     }
 
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("servers", servers.text())
                 .put("addresses", addresses)
+                .put("down", down)
                 .putAll(credentials.toMap())
                 .toMap();
     }

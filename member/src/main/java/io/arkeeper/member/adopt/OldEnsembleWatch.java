@@ -42,8 +42,11 @@ final class OldEnsembleWatch implements AutoCloseable {
         connector = new OldConnector(order);
         voters = listed.voters().stream().map(OldServer::id).collect(Collectors.toSet());
         servers = listed.all().stream()
-                .map(server ->
-                        new OldServerWatch(server, connector, ownId, sawEnd ? OldState.CLOSED : OldState.UNREACHABLE))
+                .map(server -> new OldServerWatch(
+                        server,
+                        connector,
+                        ownId,
+                        sawEnd || order.down().contains(server.host()) ? OldState.CLOSED : OldState.UNREACHABLE))
                 .toList();
         if (sawEnd) {
             clock.returned(marker);

@@ -143,6 +143,9 @@ public final class ClusterAdoption {
                 skipPreflight,
                 out,
                 new Timeline(out, Stopwatch.sinceTheProcessStarted()));
+        if (!request.abort()) {
+            journal.reconsider(mode);
+        }
         if (!journal.old().equals(old) || (journal.mode() != mode && !request.abort())) {
             throw new CommandFailure(
                     ExitCode.ALREADY_RUNNING,

@@ -103,6 +103,15 @@ final class Journal {
         return Step.valueOf(facts().requiredText("step"));
     }
 
+    /** {@code --copy} can be added until a volume has changed, because the check of the volumes may ask for it. */
+    void reconsider(Mode wanted) {
+        if (mode().rebinds()
+                && wanted == (mode().isForParent() ? Mode.COPY_FOR_PARENT : Mode.COPY)
+                && !facts().has("plan")) {
+            fields.put("mode", wanted.name());
+        }
+    }
+
     /** Keeps a fact; the next {@link #enter} stores it. */
     void note(String key, Object value) {
         fields.put(key, value);

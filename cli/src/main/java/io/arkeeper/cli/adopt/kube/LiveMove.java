@@ -75,7 +75,7 @@ record LiveMove(Move move, Duration dnsTtl) {
             throw new CommandFailure(ExitCode.NOT_RUNNING, obstacle);
         });
         OldServers servers = running.configuration(old);
-        FollowOrder order = order(old, running, Map.of());
+        FollowOrder order = order(old, running);
         move.timeline()
                 .tell("%s runs %d of %s; its newest snapshot has %,d bytes"
                         .formatted(
@@ -140,11 +140,10 @@ record LiveMove(Move move, Duration dnsTtl) {
                                 sets.isEmpty() ? "none" : String.join(", ", sets)));
     }
 
-    /** @param addresses for the switch, in which the old names lead to the members themselves */
-    private static FollowOrder order(OldSet old, RunningServers running, Map<String, String> addresses) {
+    private static FollowOrder order(OldSet old, RunningServers running) {
         OldCredentials credentials = OldCredentialFiles.read(
                 new OldSettings(running.settings()), running.all().getFirst().container());
-        return new FollowOrder(running.configuration(old), credentials, addresses);
+        return new FollowOrder(running.configuration(old), credentials, Map.of());
     }
 
     private void allowPeers(OldSet old, OldServers servers) {
@@ -167,7 +166,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         Optional<OldSet> serving =
                 move.oldSet().filter(old -> running.obstacle(old).isEmpty());
         if (serving.isPresent() && !adoption.state().isSwitched()) {
-            moveClients(adoption, order(serving.get(), running, running.addresses(serving.get())));
+            moveClients(adoption, running.withAddresses(order(serving.get(), running)));
         } else {
             redirect();
         }

@@ -32,6 +32,8 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
+    private static final String INCOMPLETE =
+            "the switch is not complete, so writes may have stopped; run the same command again at once";
 
     void switchOver() throws InterruptedException {
         Map<String, PodProcess> kills = new HashMap<>();
@@ -52,13 +54,11 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
                     pods.stream().filter(pod -> !leader.contains(pod)).toList();
             stop(others.isEmpty() ? leader : others, kills); // a single voter is its own majority
             switchAndStop(others.isEmpty() ? List.of() : leader, kills);
-        } catch (ClusterFailure e) {
-            throw new CommandFailure(
-                    ExitCode.CLUSTER_FAILED,
-                    e.getMessage(),
-                    "the switch is not complete, so writes may have stopped; run the same command again at once");
-        } finally {
             ended.complete(true);
+        } catch (ClusterFailure e) {
+            throw new CommandFailure(ExitCode.CLUSTER_FAILED, e.getMessage(), INCOMPLETE);
+        } finally {
+            ended.complete(false);
             kills.values().forEach(PodProcess::close);
         }
     }
@@ -67,8 +67,10 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
     private void delayExit(CompletableFuture<Boolean> ended) {
         if (!ended.isDone()) {
             move.say("Completing the switch first; then run the same command again.");
-            ended.completeOnTimeout(false, LONGEST_DELAY.toSeconds(), TimeUnit.SECONDS)
-                    .join();
+            if (!ended.completeOnTimeout(false, LONGEST_DELAY.toSeconds(), TimeUnit.SECONDS)
+                    .join()) {
+                move.say(INCOMPLETE);
+            }
         }
     }
 
@@ -101,7 +103,7 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
         }
     }
 
-    /** Members cannot tell that a server is down which they never reached. Then the leader shows it by stepping down. */
+    /** A leader that has stepped down sends nothing more, whether or not it has confirmed its last zxid. */
     private static boolean hasLeaderSentAll(AdoptionState state) {
         boolean steppedDown = state.views().findAny().isPresent()
                 && state.views().allMatch(old -> old.lagMillis().isEmpty());

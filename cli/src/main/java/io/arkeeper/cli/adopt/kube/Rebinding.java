@@ -74,6 +74,15 @@ record Rebinding(Namespace namespace) {
         namespace.patch(Kind.VOLUME, volume, Map.of("spec", Map.of("persistentVolumeReclaimPolicy", policy)));
     }
 
+    /** Whether its files keep their owner, whatever the pod's {@code fsGroup} is. */
+    boolean ignoresFsGroup(Tree claim) {
+        return namespace
+                .get(Kind.VOLUME, volume(claim))
+                .map(found -> found.tree("spec"))
+                .filter(spec -> spec.has("hostPath") || spec.has("nfs"))
+                .isPresent();
+    }
+
     String reclaimPolicy(String volume) {
         return namespace
                 .get(Kind.VOLUME, volume)

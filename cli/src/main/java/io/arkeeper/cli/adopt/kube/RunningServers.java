@@ -2,6 +2,8 @@ package io.arkeeper.cli.adopt.kube;
 
 import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldServer;
 import io.arkeeper.core.adopt.OldServers;
 import java.io.IOException;
 import java.util.List;
@@ -118,12 +120,16 @@ record RunningServers(List<Server> all, List<String> unread) {
         return Optional.empty();
     }
 
-    /** The pods' IP addresses by the hosts of the configuration. */
-    Map<String, String> addresses(OldSet set) {
+    /** The order for the switch, with the pods' IP addresses: their names then lead to the members themselves. */
+    FollowOrder withAddresses(FollowOrder order) {
         Map<String, String> addresses = new TreeMap<>();
-        configuration(set).all().forEach(listed -> withId(listed.id())
+        order.servers().all().forEach(listed -> withId(listed.id())
                 .ifPresent(server -> addresses.put(listed.host(), server.address())));
-        return addresses;
+        List<String> down = order.servers().all().stream()
+                .map(OldServer::host)
+                .filter(host -> !addresses.containsKey(host))
+                .toList();
+        return new FollowOrder(order.servers(), order.credentials(), addresses, down);
     }
 
     Optional<Server> withId(long id) {

@@ -84,12 +84,17 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         RenderedManifest manifest = move.release().render(values(expected(claims)));
         Tree newSet = manifest.statefulSet().orElseThrow();
         expected(claims).requireFit(newSet, copies());
-FirstChecks checks = new FirstChecks(move);
+        FirstChecks checks = new FirstChecks(move);
         List<String> problems = new ArrayList<>(checks.misfits(newSet, running));
         old.filter(_ -> !move.journal().mode().isForParent())
                 .ifPresent(set -> problems.addAll(
                         new ServiceMove(move).plan(ClientServices.of(set, running.settings()), newSet)));
         checks.require(manifest, problems);
+        if (!copies() && claims.all().stream().anyMatch(new Rebinding(move.namespace())::ignoresFsGroup)) {
+            move.warn(
+                    "hostPath and NFS volumes ignore fsGroup; if the old servers had another user than the members, as"
+                            + " Bitnami's have, add --copy");
+        }
         move.confirm("This stops %s for good, and %s %s to %s. No client is served until its members have started."
                 .formatted(move.old(), copies() ? "copies" : "gives", claims.names(), move.name()));
         if (!running.all().isEmpty()) {
@@ -145,8 +150,7 @@ FirstChecks checks = new FirstChecks(move);
                 .forEach((server, own) ->
                         names.put(server, List.of(own.stream().map(Trees::name).toList())));
         move.timeline().tell("checking the volumes");
-        SortedMap<Integer, Tree> reports =
-                pods(newSet(expected(claims))).run("inspect", names);
+        SortedMap<Integer, Tree> reports = pods(newSet(expected(claims))).run("inspect", names);
         reports.forEach((server, report) -> move.timeline()
                 .tell(String.join(", ", names.get(server).getFirst()) + ": " + VolumePlan.sentence(report)));
         Optional<Integer> size =
@@ -155,6 +159,11 @@ FirstChecks checks = new FirstChecks(move);
                 VolumePlan.of(claims, reports, size.map(OptionalInt::of).orElseGet(OptionalInt::empty), copies());
         Tree newSet = newSet(plan);
         List<String> used = plan.all().stream().map(Trees::name).toList();
+        if (copies() && used.stream().anyMatch(claim -> FirstChecks.isClaimOf(Trees.name(newSet), claim))) {
+            throw new CommandFailure(
+                    ExitCode.CLUSTER_UNFIT,
+                    "the copies need the names of the old claims; run --abort and choose another NAME");
+        }
         claims.all().stream()
                 .map(Trees::name)
                 .filter(claim -> !used.contains(claim))
@@ -243,8 +252,8 @@ FirstChecks checks = new FirstChecks(move);
 
     /** Under another name the members would not find the claims that were prepared, and would start empty. */
     private Tree newSet(VolumePlan plan) {
-Tree newSet = move.release().render(values(plan)).statefulSet().orElseThrow();
-plan.requireFit(newSet, copies());
+        Tree newSet = move.release().render(values(plan)).statefulSet().orElseThrow();
+        plan.requireFit(newSet, copies());
         move.journal()
                 .facts()
                 .child("newSet")

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.kube.Cluster.PodName;
 import io.arkeeper.cli.testing.FakeCluster;
+import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldCredentials;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,9 @@ final class RunningServersTest {
                 running(server(1, THREE.replace("=a", "=0.0.0.0")), server(2, THREE.replace("=b", "=0.0.0.0")));
 
         assertThat(two.configuration(OLD).text()).isEqualTo("1=a:2999:3999,2=b:2999:3999,3=c:2999:3999");
-        assertThat(two.addresses(OLD)).isEqualTo(Map.of("a", "10.0.0.1", "b", "10.0.0.2"));
+        FollowOrder order = two.withAddresses(new FollowOrder(two.configuration(OLD), OldCredentials.NONE, Map.of()));
+        assertThat(order.down()).containsExactly("c");
+        assertThat(order.addresses()).isEqualTo(Map.of("a", "10.0.0.1", "b", "10.0.0.2"));
         assertThat(two.obstacle(OLD)).isEmpty();
     }
 

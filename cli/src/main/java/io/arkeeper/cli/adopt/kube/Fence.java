@@ -54,11 +54,11 @@ record Fence(Namespace namespace, String set, ReleaseName release) {
     }
 
     /**
- * Deletes all pods at once and scales to zero. The controller would give each pod its grace period, which the kubelet
- * does not always shorten afterwards, and would wait forever for a gated one.
- */
-void stopAll() throws InterruptedException {
-OldSet.pods(namespace, set).forEach(pod -> namespace.deleteQuickly(Trees.name(pod)));
+     * Deletes all pods at once and scales to zero. The controller would give each pod its grace period, which the kubelet
+     * does not always shorten afterwards, and would wait forever for a gated one.
+     */
+    void stopAll() throws InterruptedException {
+        OldSet.pods(namespace, set).forEach(pod -> namespace.deleteQuickly(Trees.name(pod)));
         if (namespace.get(Kind.STATEFUL_SET, set).isPresent()) {
             change(Map.of("spec", Map.of("replicas", 0)));
         }

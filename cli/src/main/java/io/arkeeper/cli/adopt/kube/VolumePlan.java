@@ -114,19 +114,25 @@ record VolumePlan(int servers, SortedMap<Integer, List<Tree>> claims) {
     }
 
     /** Values such as {@code replicaCount}, {@code ephemeral} and {@code merge} can defeat the required ones. */
-void requireFit(Tree newSet, boolean copy) {
-int replicas = newSet.tree("spec").number("replicas", 1);
-if (replicas != servers) {
-throw new CommandFailure(ExitCode.BAD_INPUT, "these values ask for %s, but the volumes are of %d; remove replicaCount, and scale afterwards".formatted(Plural.of(replicas, "voter"), servers));
-}
-int volumes = newClaims(0, newSet, true).size();
-int needed = txnLog().get("storage").isEmpty() ? 1 : 2;
-if (copy ? volumes == 0 : volumes != needed) {
-throw new CommandFailure(ExitCode.BAD_INPUT, "these values give each member %s, expected %d; check ephemeral, persistence and dataLogDir".formatted(Plural.of(volumes, "volume claim"), needed));
-}
-}
+    void requireFit(Tree newSet, boolean copy) {
+        int replicas = newSet.tree("spec").number("replicas", 1);
+        if (replicas != servers) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "these values ask for %s, but the volumes are of %d; remove replicaCount, and scale afterwards"
+                            .formatted(Plural.of(replicas, "voter"), servers));
+        }
+        int volumes = newClaims(0, newSet, true).size();
+        int needed = txnLog().get("storage").isEmpty() ? 1 : 2;
+        if (copy ? volumes == 0 : volumes != needed) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "these values give each member %s, expected %d; check ephemeral, persistence and dataLogDir"
+                            .formatted(Plural.of(volumes, "volume claim"), needed));
+        }
+    }
 
-private Map<String, String> txnLog() {
+    private Map<String, String> txnLog() {
         List<Tree> first = claims.firstEntry().getValue();
         return Map.of("storage", first.size() > 1 ? size(first.getLast()) : "");
     }

@@ -58,15 +58,15 @@ final class VolumePlanTest {
     }
 
     @ParameterizedTest
-@CsvSource({"replicas: 5, ask for 5 voters", "volumeClaimTemplates: [], 0 volume claims"})
-void valuesCannotStartMembersWithoutTheVolumes(String change, String message) {
-Tree other = patched(NEW, Map.of("spec", tree(change).asMap()));
-plan(GOOD, false).requireFit(NEW, false);
+    @CsvSource({"replicas: 5, ask for 5 voters", "volumeClaimTemplates: [], 0 volume claims"})
+    void valuesCannotStartMembersWithoutTheVolumes(String change, String message) {
+        Tree other = patched(NEW, Map.of("spec", tree(change).asMap()));
+        plan(GOOD, false).requireFit(NEW, false);
 
-assertThatThrownBy(() -> plan(GOOD, false).requireFit(other, false)).hasMessageContaining(message);
-}
+        assertThatThrownBy(() -> plan(GOOD, false).requireFit(other, false)).hasMessageContaining(message);
+    }
 
-private VolumePlan plan(Tree report, boolean copy) {
+    private VolumePlan plan(Tree report, boolean copy) {
         return VolumePlan.of(old, Map.of(0, report), OptionalInt.empty(), copy);
     }
 }

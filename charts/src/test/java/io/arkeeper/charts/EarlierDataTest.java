@@ -1,6 +1,5 @@
 package io.arkeeper.charts;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static io.arkeeper.charts.Release.MYZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A parent's release that had another ZooKeeper chart never gets an empty ensemble by accident. */
 class EarlierDataTest {
@@ -34,8 +33,8 @@ class EarlierDataTest {
         assertThat(release.problems("", NOW))
                 .singleElement()
                 .asString()
-                .contains(
-                        "'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml" + option + "'");
+                .contains("'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml"
+                        + option + "'");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.arkeeper.systemtest.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,25 +19,36 @@ final class DependencyIT {
         try (MigratePage page = MigratePage.open(directory)) {
             Namespace namespace = page.namespace();
             Path parent = parent();
-            Path oldChart = Files.writeString(parent.resolve("templates/zookeeper.yaml"), OldChart.BITNAMI.manifest(namespace, 1));
+            Path oldChart = Files.writeString(
+                    parent.resolve("templates/zookeeper.yaml"), OldChart.BITNAMI.manifest(namespace, 1));
             page.run(steps(page, "install"));
             OldChart.awaitServing(namespace, 1);
             namespace.zkCli("old-zookeeper-0", "create", "/before", "old-data");
 
             Files.delete(oldChart);
-            Files.createSymbolicLink(Files.createDirectory(parent.resolve("charts")).resolve("zookeeper"), Path.of(System.getProperty("arkeeper.chart")).toAbsolutePath());
+            Files.createSymbolicLink(
+                    Files.createDirectory(parent.resolve("charts")).resolve("zookeeper"),
+                    Path.of(System.getProperty("arkeeper.chart")).toAbsolutePath());
             assertThat(page.run(steps(page, "preflight"))).contains("translated: replicaCount -> servers=1");
             String adopt = steps(page, "adopt");
-            assertThat(page.run(1, adopt.lines().toList().getLast())).contains(adopt.lines().toList().getFirst().replace("-n zk", "-n " + namespace.name()));
+            assertThat(page.run(1, adopt.lines().toList().getLast()))
+                    .contains(adopt.lines().toList().getFirst().replace("-n zk", "-n " + namespace.name()));
             page.run(adopt);
 
-            assertThat(namespace.zkCli("old-zookeeper-0", "-server", namespace.field("configmap/parent", ".data.address"), "get", "/before")).contains("old-data");
+            assertThat(namespace.zkCli(
+                            "old-zookeeper-0",
+                            "-server",
+                            namespace.field("configmap/parent", ".data.address"),
+                            "get",
+                            "/before"))
+                    .contains("old-data");
         }
     }
 
     /** Writes the parent without a ZooKeeper, and the values files of the page. */
     private Path parent() throws IOException {
-        String small = Files.readString(Files.copy(directory.resolve("values.yaml"), directory.resolve("arkeeper-values.yaml")));
+        String small = Files.readString(
+                Files.copy(directory.resolve("values.yaml"), directory.resolve("arkeeper-values.yaml")));
         String bitnami = "replicaCount: 1\ndataLogDir: /log\nservice: {port: 2182}\ncontainerPorts: {client: 2181}\n";
         Files.writeString(directory.resolve("zookeeper-values.yaml"), bitnami);
         Path parent = directory.resolve("old");
@@ -52,6 +64,8 @@ final class DependencyIT {
     }
 
     private static String steps(MigratePage page, String block) throws IOException {
-        return MigratePage.block("dependency.md", block).replace("shop", "old").replace("helm ", page.namespace().cluster().helm() + " ");
+        return MigratePage.block("dependency.md", block)
+                .replace("shop", "old")
+                .replace("helm ", page.namespace().cluster().helm() + " ");
     }
 }

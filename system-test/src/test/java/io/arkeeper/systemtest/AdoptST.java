@@ -67,9 +67,10 @@ final class AdoptST {
     void adoptsKilledServers(String version) throws Exception {
         try (TestAdoption test = new TestAdoption(root, version)) {
             SessionWriter direct = test.startOld();
+            direct.writeWithoutPause();
             RunningProgram adopt = test.moved.adopt(test.old.servers()).awaitTold(WAITS);
             test.writeAtMembers().writeWithoutPause();
-            direct.writeWithoutPause();
+
             direct.awaitMore();
 
             test.old.kill(test.old.ids());
@@ -184,6 +185,20 @@ final class AdoptST {
             ended(adopt, 0);
             test.assertNothingLost();
             assertThat(note).content().doesNotContain("password");
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void membersWithTlsAdoptAnEnsembleWithout() throws Exception {
+        try (TestAdoption test = new TestAdoption(root, "3.8.4")) {
+            test.startOld();
+            RunningProgram adopt = test.adopt("--set", "tls.enabled=true").awaitTold(WAITS);
+
+            test.old.stop(test.old.ids());
+
+            ended(adopt, 0);
+            assertThat(ended(test.moved.command("zk", "--", "ls", "/"), 0)).contains("writer-");
         }
     }
 

@@ -4,12 +4,14 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -72,7 +74,8 @@ public final class SessionWriter implements AutoCloseable {
 
     private boolean change() throws KeeperException, InterruptedException {
         try {
-            version.set(client.setData(path, new byte[0], version.get()).getVersion());
+            client.multi(changes(version.get()));
+            version.incrementAndGet();
             return true;
         } catch (KeeperException.BadVersionException e) {
             int found = client.exists(path, false).getVersion();
@@ -83,6 +86,15 @@ public final class SessionWriter implements AutoCloseable {
             version.set(found);
             return false;
         }
+    }
+
+    /** Znodes also come and go, so that each member gets another snapshot from the old leader. */
+    private List<Op> changes(int expected) {
+        return List.of(
+                Op.setData(path, new byte[0], expected),
+                expected % 2 == 0
+                        ? Op.create(path + "-odd", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
+                        : Op.delete(path + "-odd", 0));
     }
 
     public void writeWithoutPause() {

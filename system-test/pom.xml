@@ -109,6 +109,18 @@
                             </artifactItems>
                         </configuration>
                     </execution>
+                    <execution>
+                        <!-- Benchmarks run without Maven, and share classes with the tests. -->
+                        <id>bench-lib</id>
+                        <phase>generate-test-resources</phase>
+                        <goals>
+                            <goal>copy-dependencies</goal>
+                        </goals>
+                        <configuration>
+                            <includeArtifactIds>awaitility,hamcrest</includeArtifactIds>
+                            <outputDirectory>${project.build.directory}/bench-lib</outputDirectory>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
             <plugin>

@@ -44,7 +44,9 @@ public final class AdoptBench {
             Path root = Files.createDirectories(work.resolve("round-" + round));
             try (OldEnsemble old = new OldEnsemble(root, "3.8.4", List.of(1, 2, 3));
                     MovedEnsemble moved = new MovedEnsemble(root, member.home())) {
-                report.append(round(old, moved, Integer.parseInt(arguments[round])));
+                String row = round(old, moved, Integer.parseInt(arguments[round]));
+                System.out.print(row);
+                report.append(row);
             }
         }
         Files.writeString(work.resolve("report"), report);

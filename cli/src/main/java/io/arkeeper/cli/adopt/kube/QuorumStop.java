@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.adopt.Adoption;
 import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
+import io.arkeeper.cli.kube.ClusterFailure;
 import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.core.adopt.AdoptionState;
@@ -30,6 +32,8 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
+    private static final String INCOMPLETE =
+            "the switch is not complete, so writes may have stopped; run the same command again at once";
 
     void switchOver() throws InterruptedException {
         Map<String, PodProcess> kills = new HashMap<>();
@@ -50,8 +54,11 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
                     pods.stream().filter(pod -> !leader.contains(pod)).toList();
             stop(others.isEmpty() ? leader : others, kills); // a single voter is its own majority
             switchAndStop(others.isEmpty() ? List.of() : leader, kills);
-        } finally {
             ended.complete(true);
+        } catch (ClusterFailure e) {
+            throw new CommandFailure(ExitCode.CLUSTER_FAILED, e.getMessage(), INCOMPLETE);
+        } finally {
+            ended.complete(false);
             kills.values().forEach(PodProcess::close);
         }
     }
@@ -60,8 +67,10 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
     private void delayExit(CompletableFuture<Boolean> ended) {
         if (!ended.isDone()) {
             move.say("Completing the switch first; then run the same command again.");
-            ended.completeOnTimeout(false, LONGEST_DELAY.toSeconds(), TimeUnit.SECONDS)
-                    .join();
+            if (!ended.completeOnTimeout(false, LONGEST_DELAY.toSeconds(), TimeUnit.SECONDS)
+                    .join()) {
+                move.say(INCOMPLETE);
+            }
         }
     }
 
@@ -71,7 +80,7 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
         CompletableFuture<Boolean> stopped = ParallelRequests.ask(() -> {
             while (!ended.get()) {
                 AdoptionState state = adoption.state();
-                if (state.old().coverage() == Coverage.VERIFIED || state.isHeld() || state.isSwitched()) {
+                if (hasLeaderSentAll(state)) {
                     stop(leader, kills);
                     return true;
                 }
@@ -92,6 +101,13 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
         if (!ParallelRequests.answer(stopped)) {
             stop(leader, kills);
         }
+    }
+
+    /** A leader that has stepped down sends nothing more, whether or not it has confirmed its last zxid. */
+    private static boolean hasLeaderSentAll(AdoptionState state) {
+        boolean steppedDown = state.views().findAny().isPresent()
+                && state.views().allMatch(old -> old.lagMillis().isEmpty());
+        return steppedDown || state.old().coverage() == Coverage.VERIFIED || state.isHeld() || state.isSwitched();
     }
 
     private void stop(List<String> pods, Map<String, PodProcess> kills) {

@@ -35,7 +35,10 @@ record Rebinding(Namespace namespace) {
         return claim.tree("spec").text("volumeName").orElse("");
     }
 
-    /** The volume gets the reclaim policy Retain first, and is reserved for one of the two claims at all times. */
+    /**
+     * The volume gets the reclaim policy Retain first, and is reserved for one of the two claims at all times. Kubernetes
+     * binds the new claim within 15 seconds, and its pod waits for that.
+     */
     void move(String from, Tree to) throws InterruptedException {
         String volume = volume(to);
         String name = Trees.name(to);
@@ -65,13 +68,19 @@ record Rebinding(Namespace namespace) {
                                     + " delete the claim, and run the same command again")
                             .formatted(name, volume));
         }
-        namespace.await(Kind.CLAIM, name, "bound", claim -> claim.map(ClaimView::of)
-                .filter(ClaimView::isBound)
-                .isPresent());
     }
 
     void reclaim(String volume, String policy) {
         namespace.patch(Kind.VOLUME, volume, Map.of("spec", Map.of("persistentVolumeReclaimPolicy", policy)));
+    }
+
+    /** Whether its files keep their owner, whatever the pod's {@code fsGroup} is. */
+    boolean ignoresFsGroup(Tree claim) {
+        return namespace
+                .get(Kind.VOLUME, volume(claim))
+                .map(found -> found.tree("spec"))
+                .filter(spec -> spec.has("hostPath") || spec.has("nfs"))
+                .isPresent();
     }
 
     String reclaimPolicy(String volume) {

@@ -116,6 +116,7 @@ class ValuesTest {
                         "resources: {limits: {ephemeral-storage: 1000000}}",
                         CONTAINER + "resources.limits: absent -> {\"ephemeral-storage\":\"1000000\"}"),
                 example("storage", "storage: 10Gi", CLAIM + "resources.requests.storage: 50Gi -> 10Gi"),
+                example("startEmpty", "startEmpty: true"),
                 example("storageClass", "storageClass: fast", CLAIM + "storageClassName: absent -> fast"),
                 example(
                         "clientPort",

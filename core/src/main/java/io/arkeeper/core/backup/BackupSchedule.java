@@ -1,0 +1,32 @@
+package io.arkeeper.core.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+/**
+ * Decides when the leader takes a snapshot and verifies the backup.
+ *
+ * @param verifyEvery zero for never
+ */
+public record BackupSchedule(Duration snapshotEvery, Duration verifyEvery) {
+
+    // bytes of log that are quick to replay: for each part of 4 MiB of the snapshot, and in any case
+    private static final long LOG_PER_PART = 16 << 20;
+    private static final long SHORT_LOG = 1L << 30;
+
+    /**
+     * A snapshot makes the backup independent of all files before it, so one also follows a failed verification.
+     *
+     * @param logBytes archived since the newest snapshot
+     */
+    public boolean needsSnapshot(ArchivedSnapshot newest, long logBytes, Optional<Verification> last, Instant now) {
+        Instant taken = newest.end().time();
+        return !taken.plus(snapshotEvery).isAfter(now)
+                || logBytes > Math.max(SHORT_LOG, newest.parts() * LOG_PER_PART)
+                || last.filter(verification -> !verification.passed() && verification.at().isAfter(taken)).isPresent();
+    }
+
+    public boolean needsVerification(Optional<Verification> last, Instant now) {
+        return !verifyEvery.isZero() && last.filter(verification -> verification.passed() && verification.at().plus(verifyEvery).isAfter(now)).isEmpty();
+    }
+}

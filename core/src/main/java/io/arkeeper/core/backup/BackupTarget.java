@@ -1,0 +1,39 @@
+package io.arkeeper.core.backup;
+
+import io.arkeeper.core.InvalidSetting;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/** Where a backup is. Names are taken as they are written, without percent-decoding, like the AWS CLI takes them. */
+public sealed interface BackupTarget {
+
+    /** @param path absolute */
+    record Folder(String path) implements BackupTarget {
+        @Override
+        public String toString() { return "file://" + path; }
+    }
+
+    /** @param prefix empty, or ends with a slash */
+    record Bucket(String name, String prefix) implements BackupTarget {
+        @Override
+        public String toString() { return "s3://" + name + "/" + prefix; }
+    }
+
+    /** @param setting the name under which the user gave the text */
+    static BackupTarget parse(String setting, String text) {
+        Matcher url = Pattern.compile("(?:file://|s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9]))(/\\P{Cntrl}*)?").matcher(text.strip());
+        if (url.matches()) {
+            List<String> steps = Stream.ofNullable(url.group(2)).flatMap(path -> Stream.of(path.split("/"))).filter(step -> !step.isEmpty()).toList();
+            boolean plain = !steps.contains(".") && !steps.contains("..");
+            if (plain && url.group(1) != null) {
+                return new Bucket(url.group(1), steps.isEmpty() ? "" : String.join("/", steps) + "/");
+            }
+            if (plain && !steps.isEmpty()) {
+                return new Folder("/" + String.join("/", steps));
+            }
+        }
+        throw new InvalidSetting(setting, "'" + text + "'", "file:///FOLDER or s3://BUCKET/PREFIX",
+                "write a folder with three slashes and without '..', and a bucket in lower case");
+    }
+}

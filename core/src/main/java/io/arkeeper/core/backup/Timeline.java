@@ -1,0 +1,60 @@
+package io.arkeeper.core.backup;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+/**
+ * One history of transactions with its snapshots. A leader begins a new timeline whenever its log does not continue the
+ * newest: after a restore, after a recovery that lost transactions, or when logs were purged before they were archived.
+ */
+public record Timeline(TimelineId id, List<ArchivedSnapshot> snapshots, List<LogPiece> pieces) {
+
+    /** Every moment from the one to the other can be restored. */
+    public record Range(Position from, Position to) {}
+
+    public Timeline {
+        snapshots = snapshots.stream().sorted(Comparator.comparingLong(ArchivedSnapshot::start)).toList();
+        pieces = pieces.stream().sorted(Comparator.comparingLong(LogPiece::after)).toList();
+    }
+
+    /** The pieces to replay on a snapshot, up to the first that is missing. */
+    public List<LogPiece> chain(ArchivedSnapshot snapshot) {
+        List<LogPiece> chain = new ArrayList<>();
+        long reached = snapshot.start();
+        for (LogPiece piece : pieces) {
+            if (piece.after() <= reached && piece.last().zxid() > reached) {
+                chain.add(piece);
+                reached = piece.last().zxid();
+            }
+        }
+        return chain;
+    }
+
+    /** What a snapshot restores; empty while transactions up to its end are missing. */
+    public Optional<Range> range(ArchivedSnapshot snapshot) {
+        Position end = snapshot.end();
+        return chain(snapshot).reversed().stream().findFirst().map(LogPiece::last)
+                .filter(last -> last.zxid() >= end.zxid())
+                .map(last -> new Range(end, last.zxid() == end.zxid() ? end : last));
+    }
+
+    /** One range, unless pieces are missing. */
+    public List<Range> ranges() {
+        Map<Long, Range> byEnd = new TreeMap<>();
+        snapshots.forEach(snapshot -> range(snapshot).ifPresent(range -> byEnd.putIfAbsent(range.to().zxid(), range)));
+        return List.copyOf(byEnd.values());
+    }
+
+    /** The newest archived transaction; 0 where there is none. */
+    public long newestZxid() {
+        return pieces.stream().mapToLong(piece -> piece.last().zxid()).max().orElse(0);
+    }
+
+    /** Whether the newest archived transaction can be restored. */
+    public boolean isComplete() {
+        return ranges().stream().anyMatch(range -> range.to().zxid() == newestZxid());
+    }
+}

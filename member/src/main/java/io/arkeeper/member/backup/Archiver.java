@@ -1,0 +1,169 @@
+package io.arkeeper.member.backup;
+
+import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.backup.BackupState;
+import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.backup.TimelineId;
+import io.arkeeper.member.Loop;
+import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Keys;
+import io.arkeeper.member.backup.archive.TimelineFiles;
+import io.arkeeper.member.config.BackupSettings;
+import io.arkeeper.member.database.LogTail;
+import io.arkeeper.member.server.LeaderTerm;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+/**
+ * Runs the backup while this member leads. The log, the upkeep and the verification each have a thread, so that a long
+ * snapshot delays no transaction.
+ */
+public final class Archiver implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
+    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration TO_FINISH = Duration.ofSeconds(3);
+    private static final Duration SETTLED = Duration.ofMinutes(10); // no verification while members restart
+
+    private record Duty(LogShipper shipper, Upkeep upkeep) {}
+
+    private final BackupSettings settings;
+    private final Supplier<Optional<LeaderTerm>> terms;
+    private final Supplier<EnsembleId> ensemble;
+    private final LogTail log;
+    private final Archive archive;
+    private final VerificationProcess verification;
+    private final InstantSource clock = InstantSource.system();
+    private final RepeatedTask shipping = new RepeatedTask("the backup of transactions", Duration.ofSeconds(2));
+    private final RepeatedTask upkeep = new RepeatedTask("the upkeep of the backup", Duration.ofMinutes(1));
+    private final RepeatedTask verifying = new RepeatedTask("the verification of the backup", Duration.ofHours(1));
+    private final List<Loop> loops = List.of(new Loop("backup-log", LOOK, this::ship), new Loop("backup-upkeep", LOOK, this::keepUp),
+            new Loop("backup-verify", Duration.ofMinutes(1), this::verify));
+
+    private volatile Optional<Duty> duty = Optional.empty();
+    private volatile long seenInArchive = -1;
+
+    /**
+     * @param settings with a target
+     * @param terms the present term, while this member leads
+     */
+    public Archiver(BackupSettings settings, Supplier<Optional<LeaderTerm>> terms, Supplier<EnsembleId> ensemble, LogTail log) {
+        this.settings = settings;
+        this.terms = terms;
+        this.ensemble = ensemble;
+        this.log = log;
+        this.archive = Archive.at(settings.target().orElseThrow(), settings.s3(), new Keys(settings.keys(), List.of()));
+        this.verification = new VerificationProcess(settings);
+    }
+
+    public void start() { loops.forEach(Loop::start); }
+
+    private void ship() throws InterruptedException {
+        if (leading().isEmpty()) {
+            finish();
+            duty = terms.get().map(this::takeOver);
+        }
+        if (duty.isPresent()) {
+            LogShipper shipper = duty.get().shipper();
+            Optional<TimelineFiles> before = shipper.timeline();
+            boolean failed = shipping.problem().isPresent();
+            shipping.runIfDue(shipper::ship);
+            if (!shipper.timeline().equals(before) || (failed && shipping.problem().isEmpty())) {
+                upkeep.restartIn(Duration.ZERO);
+            }
+        }
+    }
+
+    private Duty takeOver(LeaderTerm term) {
+        shipping.restartIn(Duration.ZERO);
+        verifying.restartIn(SETTLED);
+        LogShipper shipper = new LogShipper(term, ensemble.get(), archive, log, clock);
+        return new Duty(shipper, new Upkeep(shipper, archive, settings, clock));
+    }
+
+    /** Archives the rest of a term that has ended; after an uninstall or a restore, no other leader does. */
+    private void finish() {
+        Optional<Duty> ended = duty;
+        try {
+            if (ended.isPresent()) {
+                ended.get().shipper().ship();
+            }
+        } catch (IOException e) {
+            LOG.info("leaves its last transactions to the next leader's backup: {}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void keepUp() throws InterruptedException {
+        upkeep.runIfDue(() -> {
+            Optional<Duty> now = leading();
+            if (now.isPresent()) {
+                now.get().upkeep().run();
+                return;
+            }
+            Optional<TimelineId> own = archive.newestTimeline().filter(id -> id.ensemble().equals(ensemble.get()));
+            seenInArchive = own.isEmpty() ? -1 : archive.files(own.get()).head().map(Position::zxid).orElse(-1L);
+        });
+    }
+
+    private void verify() throws InterruptedException {
+        Optional<Upkeep> now = leading().map(Duty::upkeep).filter(each -> each.snapshotAt().isPresent());
+        if (now.filter(this::needsVerification).isPresent()) {
+            verifying.runIfDue(verification::run);
+        }
+    }
+
+    private boolean needsVerification(Upkeep state) { return settings.schedule().needsVerification(state.lastVerification(), clock.instant()); }
+
+    private Optional<Duty> leading() { return duty.filter(each -> each.shipper().term().leads()); }
+
+    /** Archives the committed transactions and reads the verifications without waiting for the schedule. */
+    public void refresh() {
+        shipping.dueIn(Duration.ZERO);
+        upkeep.dueIn(Duration.ZERO);
+    }
+
+    public void requestSnapshot() {
+        leading().ifPresent(each -> each.upkeep().wantSnapshot());
+        shipping.restartIn(Duration.ZERO);
+        upkeep.restartIn(Duration.ZERO);
+    }
+
+    /** Frees the memory of a scheduled verification. */
+    public void cancelVerification() { verification.cancel(); }
+
+    /** The newest transaction that is known to be archived, by any member; -1 for none. */
+    public long archivedZxid() { return leading().flatMap(each -> each.shipper().archived()).map(Position::zxid).orElse(seenInArchive); }
+
+    /** Empty unless this member leads. */
+    public Optional<BackupState> state() {
+        return leading().map(each -> new BackupState(archive.toString(), each.shipper().archived(), each.shipper().lag(),
+                each.upkeep().snapshotAt(), each.upkeep().verifiedAt(), shipping.problem().or(upkeep::problem), verificationProblem(each.upkeep())));
+    }
+
+    private Optional<String> verificationProblem(Upkeep state) {
+        return verifying.problem().filter(_ -> needsVerification(state)).map(why -> "the backup is not verified: " + why)
+                .or(() -> state.lastVerification().filter(last -> !last.passed()).map(last ->
+                        "the verification of %s found damage in the backup; run 'arkeeper backup verify' to check the snapshot that followed".formatted(last.at())));
+    }
+
+    /** Call it after the server has stopped. */
+    @Override
+    public void close() {
+        loops.forEach(Loop::close);
+        verification.cancel();
+        try {
+            if (!Thread.ofPlatform().daemon().name("backup-finish").start(this::finish).join(TO_FINISH)) {
+                LOG.warn("stops before its last transactions are in {}; the next leader archives them", archive);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.arkeeper.member.backup;
+
+import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.backup.LogPiece;
+import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.backup.TimelineId;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.TimelineFiles;
+import io.arkeeper.member.database.ByteSink;
+import io.arkeeper.member.database.LogTail;
+import io.arkeeper.member.server.LeaderTerm;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+/**
+ * Copies the committed transactions of one term from the leader's log to the archive. It keeps only its place in the
+ * log, so a target that is down costs no memory, and writes never wait for it.
+ */
+final class LogShipper {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogShipper.class);
+    private static final int PIECES_IN_FOLDER = 1000; // one page of ListObjectsV2
+    private static final Duration TO_REACH_THE_LOG = Duration.ofMinutes(1); // followers can commit before the leader logs
+
+    private final LeaderTerm term;
+    private final EnsembleId ensemble;
+    private final Archive archive;
+    private final LogTail log;
+    private final InstantSource clock;
+    private final ByteSink records = new ByteSink();
+    private final AtomicLong bytes = new AtomicLong();
+
+    private volatile Optional<TimelineFiles> timeline = Optional.empty();
+    private volatile Optional<Position> archived = Optional.empty();
+    private volatile Instant caughtUpAt;
+    private Optional<Instant> stuckSince = Optional.empty();
+    private LogTail.Cursor cursor; // set with the timeline
+    private long folder;
+    private int pieces;
+
+    LogShipper(LeaderTerm term, EnsembleId ensemble, Archive archive, LogTail log, InstantSource clock) {
+        this.term = term;
+        this.ensemble = ensemble;
+        this.archive = archive;
+        this.log = log;
+        this.clock = clock;
+        this.caughtUpAt = clock.instant();
+    }
+
+    /** Archives what is committed and logged now. */
+    synchronized void ship() throws IOException, InterruptedException {
+        if (timeline.isEmpty()) {
+            resume();
+        }
+        Instant now = clock.instant();
+        long committed = term.committed();
+        while (cursor.last().zxid() < committed) {
+            records.reset();
+            Optional<LogTail.Cursor> next = log.read(cursor, committed, records, TimelineFiles.FILE_BYTES);
+            if (next.isEmpty() || (records.size() == 0 && isStuck(committed, now))) {
+                begin();
+            } else if (records.size() == 0) {
+                return;
+            } else {
+                store(next.get());
+            }
+        }
+        caughtUpAt = now;
+    }
+
+    /** Whether a committed transaction cannot be read, because the log is damaged. */
+    private boolean isStuck(long committed, Instant now) {
+        stuckSince = stuckSince.or(() -> Optional.of(now)).filter(_ -> Zxid.counter(committed) > 0);
+        return stuckSince.filter(since -> since.plus(TO_REACH_THE_LOG).isBefore(now)).isPresent();
+    }
+
+    private void store(LogTail.Cursor next) throws IOException {
+        if (pieces % PIECES_IN_FOLDER == 0) {
+            folder = cursor.last().zxid();
+        }
+        timeline.orElseThrow().add(new LogPiece(folder, cursor.last().zxid(), next.last()), records);
+        pieces++;
+        bytes.addAndGet(records.size());
+        cursor = next;
+        archived = Optional.of(next.last());
+        caughtUpAt = next.last().time();
+        stuckSince = Optional.empty();
+    }
+
+    private void resume() throws IOException, InterruptedException {
+        Optional<TimelineFiles> own = newestTimeline().filter(id -> id.ensemble().equals(ensemble)).map(archive::files);
+        archived = own.isPresent() ? own.get().head() : Optional.empty();
+        Optional<LogTail.Cursor> found = archived.isPresent() ? log.find(archived.get()) : Optional.empty();
+        if (found.isEmpty()) {
+            begin();
+        } else {
+            use(own.get(), found.get());
+            LOG.info("continues the backup in {} after {}", archive, cursor.last());
+        }
+    }
+
+    /** The barrier keeps a leader that was replaced without noticing from beginning a timeline. */
+    private void begin() throws IOException, InterruptedException {
+        int number = newestTimeline().map(TimelineId::number).orElse(0) + 1;
+        Position start = new Position(term.barrier(), Instant.ofEpochMilli(clock.millis()));
+        archived.ifPresent(last -> LOG.warn("the backup has a gap after {}, because the log does not continue there; a new snapshot closes it", last));
+        use(archive.files(new TimelineId(number, ensemble, start.time())), log.after(start));
+        LOG.info("begins timeline {} of the backup in {}", number, archive);
+    }
+
+    private void use(TimelineFiles files, LogTail.Cursor start) {
+        cursor = start;
+        pieces = 0;
+        stuckSince = Optional.empty();
+        timeline = Optional.of(files);
+    }
+
+    private Optional<TimelineId> newestTimeline() throws IOException {
+        Optional<TimelineId> newest = archive.newestTimeline();
+        EnsembleId owner = newest.map(TimelineId::ensemble).orElse(ensemble);
+        if (!owner.equals(ensemble) && !term.predecessors().contains(owner.value())) {
+            throw new IOException(("%s holds the backup of ensemble %s, and this is %s, so nothing is written there; run 'arkeeper restore'"
+                    + " to continue with its data, or set another backup.target").formatted(archive, owner, ensemble));
+        }
+        return newest;
+    }
+
+    /** Gives up the timeline if the target was emptied, or another ensemble has taken it over. */
+    synchronized void checkTimeline() throws IOException {
+        Optional<TimelineId> newest = archive.newestTimeline();
+        if (pieces > 0 && !newest.equals(timeline.map(TimelineFiles::id))) {
+            timeline = Optional.empty();
+        }
+    }
+
+    LeaderTerm term() { return term; }
+
+    Optional<TimelineFiles> timeline() { return timeline; }
+
+    Optional<Position> archived() { return archived; }
+
+    boolean hasArchived(long zxid) { return archived.filter(last -> last.zxid() >= zxid).isPresent(); }
+
+    /** Bytes of log that were archived in this term. */
+    long bytes() { return bytes.get(); }
+
+    Duration lag() { return hasArchived(term.committed()) ? Duration.ZERO : Duration.between(caughtUpAt, clock.instant()); }
+}

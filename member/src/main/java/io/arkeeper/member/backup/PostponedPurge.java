@@ -1,0 +1,40 @@
+package io.arkeeper.member.backup;
+
+import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.member.database.LogTail;
+import io.arkeeper.member.server.EmbeddedServer;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+/**
+ * ZooKeeper's purge for members with a backup. It waits while it would delete transactions that are not archived, on
+ * every member, because any of them may lead next. It waits no longer once a volume is half full: a gap in the backup
+ * costs less than a member that stops.
+ */
+public final class PostponedPurge {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PostponedPurge.class);
+
+    private final LogTail log;
+    private final int retainedSnapshots;
+    private final RepeatedTask task;
+
+    public PostponedPurge(LogTail log, int retainedSnapshots, Duration period) {
+        this.log = log;
+        this.retainedSnapshots = retainedSnapshots;
+        this.task = new RepeatedTask("the purge of old snapshots and logs", period);
+    }
+
+    /** @param archived the newest archived transaction */
+    public void runIfDue(long archived, List<DiskSpace> volumes) throws InterruptedException {
+        task.runIfDue(() -> {
+            if (archived < log.purgeable(retainedSnapshots) && volumes.stream().allMatch(volume -> volume.freeBytes() > volume.totalBytes() / 2)) {
+                LOG.debug("postpones the purge until the backup has caught up");
+                task.dueIn(Duration.ZERO);
+            } else {
+                EmbeddedServer.purge(log.logs().getParent(), log.snapshots().getParent(), retainedSnapshots);
+            }
+        });
+    }
+}

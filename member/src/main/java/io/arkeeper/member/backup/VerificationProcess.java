@@ -1,0 +1,47 @@
+package io.arkeeper.member.backup;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.backup.ProgramLine;
+import io.arkeeper.member.config.BackupSettings;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import static java.nio.charset.StandardCharsets.UTF_8;
+/** The scheduled {@code backup verify}. It has a JVM of its own, so that its copy of the tree cannot fill the member's heap. */
+final class VerificationProcess {
+
+    private final BackupSettings settings;
+    private final AtomicReference<Optional<Process>> running = new AtomicReference<>(Optional.empty());
+
+    VerificationProcess(BackupSettings settings) { this.settings = settings; }
+
+    void run() throws IOException {
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
+        command.addAll(ProgramLine.arguments(ReplayMemory.available()));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeAll(ProgramLine.JVM_VARIABLES);
+        Process process = builder.start();
+        running.set(Optional.of(process));
+        try (Writer request = process.outputWriter(UTF_8)) {
+            request.write(new ProgramLine(ProgramLine.Kind.REQUEST, JSON.std.asString(Map.of("task", "verify", "settings", settings.variables()))).line());
+        }
+        try (BufferedReader lines = process.inputReader(UTF_8)) {
+            ProgramLine outcome = lines.lines().flatMap(line -> ProgramLine.parse(line).stream())
+                    .filter(line -> line.kind() != ProgramLine.Kind.SAY).findFirst()
+                    .orElse(new ProgramLine(ProgramLine.Kind.FAILED, "its process was killed; check the memory of the pod and the node"));
+            boolean cancelled = running.getAndSet(Optional.empty()).isEmpty();
+            if (outcome.kind() != ProgramLine.Kind.RESULT && !cancelled) {
+                throw new IOException(outcome.text());
+            }
+        }
+    }
+
+    void cancel() { running.getAndSet(Optional.empty()).map(Process::toHandle).ifPresent(ProcessHandle::destroyForcibly); }
+}

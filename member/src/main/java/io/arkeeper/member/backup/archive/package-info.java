@@ -1,0 +1,2 @@
+/** Format 1 of a backup, as {@code docs/backup.md} describes it. */
+package io.arkeeper.member.backup.archive;

@@ -1,0 +1,50 @@
+package io.arkeeper.member.backup.program;
+
+import io.arkeeper.core.backup.ProgramLine;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+/** The program's end of the lines of {@link ProgramLine}. */
+final class Dialogue {
+
+    // A process in a pod may never see the end of its input, and this one holds a whole tree.
+    private static final Duration TO_ANSWER = Duration.ofMinutes(30);
+
+    private final BufferedReader in;
+    private final PrintStream out;
+
+    Dialogue(InputStream in, OutputStream out) {
+        this.in = new BufferedReader(new InputStreamReader(in, UTF_8), 1 << 16);
+        this.out = new PrintStream(out, true, UTF_8);
+    }
+
+    void send(ProgramLine.Kind kind, String text) { out.print(new ProgramLine(kind, text).line()); }
+
+    void say(String text) { send(ProgramLine.Kind.SAY, text); }
+
+    /** Empty where the answer is no. */
+    synchronized Optional<String> ask(ProgramLine.Kind kind, String text) throws IOException {
+        send(kind, text);
+        return Optional.of(receive()).filter(answer -> answer.kind() == ProgramLine.Kind.OK).map(ProgramLine::text);
+    }
+
+    ProgramLine receive() throws IOException {
+        FutureTask<String> line = new FutureTask<>(in::readLine);
+        Thread.ofPlatform().daemon().start(line);
+        try {
+            return Optional.ofNullable(line.get(TO_ANSWER.toSeconds(), TimeUnit.SECONDS)).flatMap(ProgramLine::parse).orElseThrow(() -> new IOException("the command has ended"));
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            throw new IOException("the command did not answer within %d minutes; run it again".formatted(TO_ANSWER.toMinutes()), e);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.arkeeper.member.backup.program;
+
+import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.backup.ArchivedSnapshot;
+import io.arkeeper.core.backup.Catalog;
+import io.arkeeper.core.backup.Moment;
+import io.arkeeper.core.backup.Timeline;
+import io.arkeeper.core.backup.Verification;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.DamagedBackup;
+import io.arkeeper.member.backup.archive.Replay;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+/** {@code backup verify}: replays the newest snapshot up to the newest transaction, and on request every older one. */
+record VerifyTask(Archive archive, Dialogue dialogue) {
+
+    Map<String, Object> run(ProgramRequest request) throws IOException {
+        Catalog catalog = archive.catalog();
+        try {
+            verifyNewest(catalog);
+            note(request, true);
+        } catch (DamagedBackup e) {
+            note(request, false);
+            throw e;
+        }
+        if (request.text("all").isPresent()) {
+            for (Timeline timeline : catalog.timelines()) {
+                verifyOlder(timeline, timeline.id().equals(catalog.timelines().getLast().id()));
+            }
+        }
+        return Map.of("target", archive.toString());
+    }
+
+    private void verifyNewest(Catalog catalog) throws IOException {
+        Timeline newest = catalog.timelines().getLast();
+        if (newest.snapshots().isEmpty()) {
+            throw new InvalidSetting("the newest timeline has no snapshot yet; run 'arkeeper backup now', or copy the whole folder again");
+        }
+        verify(newest, newest.snapshots().getLast(), newest.newestZxid());
+    }
+
+    /** Each snapshot is replayed up to where the next one can be used. */
+    private void verifyOlder(Timeline timeline, boolean isNewest) throws IOException {
+        List<ArchivedSnapshot> snapshots = timeline.snapshots();
+        for (int i = 0; i < snapshots.size() - (isNewest ? 1 : 0); i++) {
+            verify(timeline, snapshots.get(i), i + 1 < snapshots.size() ? snapshots.get(i + 1).end().zxid() : timeline.newestZxid());
+        }
+    }
+
+    private void verify(Timeline timeline, ArchivedSnapshot snapshot, long upTo) throws IOException {
+        long reach = timeline.range(snapshot).map(range -> range.to().zxid()).orElse(snapshot.start());
+        if (reach < Math.max(upTo, snapshot.end().zxid())) {
+            throw new DamagedBackup("transactions after %s are missing in %s".formatted(Zxid.text(reach), timeline.id().name()));
+        }
+        dialogue.say(new Replay(archive, timeline, snapshot, new Moment.AtZxid(upTo)).sentence());
+    }
+
+    private void note(ProgramRequest request, boolean passed) {
+        try {
+            if (request.isOwnTarget()) {
+                archive.add(new Verification(Instant.now(), passed));
+            }
+        } catch (IOException e) {
+            dialogue.say("the outcome is not recorded: " + e.getMessage());
+        }
+    }
+}

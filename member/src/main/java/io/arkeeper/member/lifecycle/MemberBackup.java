@@ -1,0 +1,48 @@
+package io.arkeeper.member.lifecycle;
+
+import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.ZooCfg;
+import io.arkeeper.member.Loop;
+import io.arkeeper.member.backup.Archiver;
+import io.arkeeper.member.backup.PostponedPurge;
+import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.database.LogTail;
+import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.metrics.BackupMetrics;
+import io.arkeeper.member.metrics.Metrics;
+import io.arkeeper.member.server.EmbeddedServer;
+import java.time.Duration;
+/** The backup of a member with a {@code backup.target}, for as long as its server runs. */
+final class MemberBackup implements AutoCloseable {
+
+    private static final Duration LOOK_FOR_PURGE = Duration.ofSeconds(10);
+    private static final EnsembleId WITHOUT_IDENTITY = new EnsembleId("0".repeat(16)); // volumes of plain ZooKeeper
+
+    private final Archiver archiver;
+    private final Loop purging;
+
+    MemberBackup(MemberSettings settings, MemberDisk disk, EmbeddedServer server, CurrentStatus status, Metrics metrics) {
+        LogTail log = new LogTail(disk.paths().snapshots(), disk.paths().logs());
+        ZooCfg zooCfg = settings.zooCfg();
+        PostponedPurge purge = new PostponedPurge(log, zooCfg.snapRetain(), Duration.ofHours(zooCfg.purgeHours()));
+        archiver = new Archiver(settings.backup(), server::term, () -> ensemble(status.get()), log);
+        purging = new Loop("purge", LOOK_FOR_PURGE, () -> purge.runIfDue(archiver.archivedZxid(), disk.space().ofEach()));
+        new BackupMetrics(metrics, archiver::state).register();
+        server.leavePurgeToCaller();
+        archiver.start();
+        if (zooCfg.purgeHours() > 0) {
+            purging.start();
+        }
+    }
+
+    /** The name of the ensemble in a backup. */
+    static EnsembleId ensemble(MemberStatus status) { return status.ensemble().orElse(WITHOUT_IDENTITY); }
+
+    Archiver archiver() { return archiver; }
+
+    @Override
+    public void close() {
+        purging.close();
+        archiver.close();
+    }
+}

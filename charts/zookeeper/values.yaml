@@ -185,6 +185,38 @@ auth:
     mode: require
 
 # ---------------------------------------------------------------------------------------------------------------------
+# Backup
+# ---------------------------------------------------------------------------------------------------------------------
+
+backup:
+  # -- Where the leader archives every transaction and regular snapshots: s3://BUCKET/PREFIX or file:///FOLDER. Each
+  # ensemble needs a target of its own. Empty: no backup. A change of `backup` restarts the members one at a time.
+  target: ""
+  # -- A volume claim that all members can write (ReadWriteMany). It is mounted at the folder of `backup.target`. Empty:
+  # `extraVolumeMounts` has a volume for that folder.
+  existingClaim: ""
+  s3:
+    # -- The S3-compatible server, such as https://s3.example.com. `networkPolicy.egress` allows its port.
+    endpoint: ""
+    # -- A Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, optionally AWS_SESSION_TOKEN, and for https the server's
+    # CA as ca.crt. Members reload a changed Secret without a restart.
+    existingSecret: ""
+    # -- Region of the bucket.
+    region: us-east-1
+    # -- Whether the bucket is addressed as BUCKET.HOST instead of HOST/BUCKET.
+    virtualHosted: false
+  encryption:
+    # -- A Secret whose entry `key` encrypts the backup; all its entries decrypt. Keep a copy outside the cluster. Empty: no
+    # encryption.
+    existingSecret: ""
+  # -- Days for which every moment stays restorable. The newest moment always stays.
+  retentionDays: 7
+  # -- Hours between two snapshots. A long log causes one earlier.
+  snapshotHours: 24
+  # -- Hours between two verifications; 0 for none. Each replays the backup in the leader's pod, beside the member's heap.
+  verifyHours: 24
+
+# ---------------------------------------------------------------------------------------------------------------------
 # Timing and limits
 # ---------------------------------------------------------------------------------------------------------------------
 

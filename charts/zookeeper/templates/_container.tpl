@@ -33,6 +33,9 @@ env:
   {{- if include "zookeeper.tlsMounted" . }}
   {{- include "zookeeper.tlsEnvironment" . | nindent 2 }}
   {{- end }}
+  {{- with include "zookeeper.backupEnvironment" . | trim }}
+  {{- . | nindent 2 }}
+  {{- end }}
   {{- with include "zookeeper.authEnvironment" . | trim }}
   {{- . | nindent 2 }}
   {{- end }}
@@ -100,6 +103,9 @@ volumeMounts:
   - name: tls
     mountPath: /etc/arkeeper-tls
     readOnly: true
+  {{- end }}
+  {{- with include "zookeeper.backupMounts" . | trim }}
+  {{- . | nindent 2 }}
   {{- end }}
   {{- with include "zookeeper.authMounts" . | trim }}
   {{- . | nindent 2 }}

@@ -70,6 +70,9 @@ spec:
         optional: true
         {{- end }}
     {{- end }}
+    {{- with include "zookeeper.backupVolumes" . | trim }}
+    {{- . | nindent 4 }}
+    {{- end }}
     {{- with include "zookeeper.authVolumes" . | trim }}
     {{- . | nindent 4 }}
     {{- end }}

@@ -54,6 +54,11 @@ spec:
           protocol: {{ $protocol }}
         {{- end }}
         {{- end }}
+    {{- with include "zookeeper.backupPort" . }}
+    - ports:
+        - port: {{ . }}
+          protocol: TCP
+    {{- end }}
     {{- if .Values.rbac.create }}
     {{- /* The API server: 443 is the port of its Service, 6443 its own. */}}
     - ports:

@@ -1,5 +1,8 @@
 package io.arkeeper.cli.access;
 
+import io.arkeeper.cli.kube.PodProcess;
+import io.arkeeper.cli.local.MemberDistribution;
+import java.io.IOException;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.PodStatus;
@@ -7,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Reaches processes on this machine. */
-record LocalMemberClient(Instance instance) implements MemberClient {
+record LocalMemberClient(Instance instance, MemberDistribution distribution) implements MemberClient {
 
     private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(60); // the member reads its disk again first
 
@@ -32,7 +35,12 @@ record LocalMemberClient(Instance instance) implements MemberClient {
         return HttpGet.post(address(pod), controlPort, path, body, ACTION_TIMEOUT);
     }
 
-    private String address(String pod) {
+    @Override public PodProcess java(String pod, List<String> arguments) throws IOException {
+return new LocalProcess(new ProcessBuilder(distribution.java(arguments)).redirectErrorStream(true).start()); }
+
+@Override public String user() { return ZkShell.plain(System.getProperty("user.name", "")); }
+
+private String address(String pod) {
         return instance.pods().stream()
                 .filter(status -> status.pod().equals(pod))
                 .findFirst()

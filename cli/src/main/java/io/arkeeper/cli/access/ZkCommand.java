@@ -72,7 +72,7 @@ import picocli.CommandLine.Spec;
 public final class ZkCommand implements Callable<Integer> {
 
     // Java decodes arguments by the locale, and extraEnv may set one that the image does not have
-    private static final List<String> JAVA =
+    static final List<String> JAVA =
             List.of("env", "LC_ALL=C.UTF-8", "/opt/java/bin/java", "@/opt/arkeeper/client.args");
     private static final String REVIEW = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
     private static final String END_OF_OPTIONS = "--";
@@ -177,7 +177,7 @@ public final class ZkCommand implements Callable<Integer> {
     }
 
     /** The user's name in the cluster. Older clusters do not report it. */
-    private static String user(Connection connection) {
+    static String user(Connection connection) {
         try {
             return connection
                     .cluster()

@@ -40,7 +40,7 @@ record ZkShell(
         return arguments;
     }
 
-    private static String plain(String name) {
+    static String plain(String name) {
         String plain = name.replaceAll("\\p{Cntrl}", "?").strip();
         String known = plain.isEmpty() ? "unknown user" : plain;
         return known.substring(0, Math.min(known.length(), LONGEST_NAME));

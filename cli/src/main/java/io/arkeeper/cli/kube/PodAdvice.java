@@ -109,7 +109,8 @@ final class PodAdvice {
                                 + " serves is the right one, `arkeeper member resync %s %s` moves that data aside and"
                                 + " syncs it from the leader; if not, bring the volumes of the other one back")
                         .formatted(pod, snapshot.name());
-            case MIXED_ENSEMBLES ->
+            case RESTORING -> "start the members that are down; they finish the restore without the command";
+case MIXED_ENSEMBLES ->
                 "decide which ensemble is the right one, and bring back its members; `arkeeper recover %s` shows what each"
                                 .formatted(snapshot.name())
                         + " volume holds, and asks before it changes anything";

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.release;
 
+import io.arkeeper.cli.kube.preflight.BackupCheck;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ClusterOptions;
@@ -114,13 +115,13 @@ public final class PreflightCommand extends ReleaseCommand {
         return new FactsReader(connection.cluster(), connection.namespace(), new ImageLook(REGISTRY_TIMEOUT)::at);
     }
 
-    /** Checks only the Secrets with the members' certificates, users and keys. */
+    /** Checks only the Secrets with the members' certificates, users and keys, and what the backup mounts. */
     static List<Check> secrets(Connection connection, ReleaseName name, RenderedManifest manifest) {
         Requirements needs = Requirements.of(name.text(), manifest);
         Optional<Check> tls =
                 TlsSecretCheck.of(manifest, needs, connection.cluster(), connection.namespace(), Instant.now());
         List<Check> secrets = new ArrayList<>(tls.stream().toList());
         secrets.addAll(AuthSecretsCheck.of(manifest, connection.cluster(), connection.namespace()));
-        return secrets;
+        secrets.addAll(new BackupCheck(connection.cluster(), connection.namespace()).of(manifest)); return secrets;
     }
 }

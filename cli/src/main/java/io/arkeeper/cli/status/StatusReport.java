@@ -1,5 +1,7 @@
 package io.arkeeper.cli.status;
 
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.terminal.TextTable;
 import io.arkeeper.core.report.FieldWriter;
@@ -51,7 +53,7 @@ record StatusReport(
                 .put("sentence", sentence)
                 .put("exitCode", exitCode())
                 .putAll(quorum.map(QuorumStatus::asMap).orElse(Map.of()))
-                .putAll(releaseFields)
+                .putAll(releaseFields).putIfKnown("backup", quorum.flatMap(known -> known.health().leader()).flatMap(MemberReport::backup).map(BackupReport::toMap))
                 .put("members", members.stream().map(MemberRow::asMap).toList())
                 .toMap();
     }

@@ -70,6 +70,8 @@ public final class UpCommand extends ReleaseCommand {
     @Mixin
     UsersOption users = new UsersOption();
 
+@Mixin BackupOptions backup = new BackupOptions();
+
     @Option(
             names = {"-d", "--detach"},
             description = "Return when the ensemble serves, and leave it running.")
@@ -93,8 +95,8 @@ public final class UpCommand extends ReleaseCommand {
         refuseOtherSystems(System.getProperty("os.name"));
         refuseIfRunning();
         refuseWithoutMemberProgram();
-        ChartValues values = users.in(given.read(LAPTOP_VALUES));
-        String secret = users.manifest();
+        ChartValues values = backup.in(users.in(given.read(LAPTOP_VALUES)));
+        String secret = users.manifest() + backup.manifest();
         InstanceDirectory directory = cli.state().of(name.text());
         boolean isNew = !Files.exists(directory.root());
         SupervisorProcess supervisor = SupervisorProcess.start(directory, cli.installation());

@@ -52,18 +52,7 @@ final class UsersOption {
      */
     String manifest() {
         return file.map(UsersOption::read)
-                .map(users -> users.entrySet().stream()
-                        .map(user -> "  \"%s\": \"%s\"\n"
-                                .formatted(
-                                        user.getKey(),
-                                        Base64.getEncoder()
-                                                .encodeToString(user.getValue().getBytes(UTF_8))))
-                        .collect(Collectors.joining(
-                                "",
-                                "\n---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: %s\ndata:\n"
-                                        .formatted(ClientCredentials.USERS),
-                                "")))
-                .orElse("");
+                .map(users -> new LocalSecret(ClientCredentials.USERS, users).manifest()).orElse("");
     }
 
     private static Map<String, String> read(Path file) {

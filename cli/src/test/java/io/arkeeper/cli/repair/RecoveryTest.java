@@ -1,5 +1,6 @@
 package io.arkeeper.cli.repair;
 
+import io.arkeeper.cli.kube.PodProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,7 +92,11 @@ final class RecoveryTest {
             return new HttpGet.Answer(202, "done");
         }
 
-        @Override
+        @Override public PodProcess java(String pod, List<String> arguments) { throw new AssertionError("a recovery starts no program"); }
+
+@Override public String user() { return "test"; }
+
+@Override
         public String options() {
             return "";
         }

@@ -16,6 +16,9 @@ public sealed interface BackupTarget {
 
     /** @param prefix empty, or ends with a slash */
     record Bucket(String name, String prefix) implements BackupTarget {
+/** The entries that the Secret must have. */
+public static final List<String> CREDENTIALS = List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY");
+
         @Override
         public String toString() { return "s3://" + name + "/" + prefix; }
     }

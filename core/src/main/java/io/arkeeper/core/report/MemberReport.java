@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param servers the wanted number of voters
  * @param ensemble the ID of the ensemble that its volume belongs to
  * @param proposal the ID that a member with an empty volume proposes for a new ensemble
+ * @param backup empty unless it leads and has a {@code backup.target}
  * @param tls empty if it has no certificate
  */
 public record MemberReport(
@@ -51,7 +52,7 @@ public record MemberReport(
         Optional<String> proposal,
         Optional<EnsembleConfig> config,
         VolumeReport disk,
-        Optional<TlsReport> tls,
+        Optional<BackupReport> backup, Optional<TlsReport> tls,
         AuthReport auth) {
 
     public static final String PATH = "/api/v1/member";
@@ -86,7 +87,7 @@ public record MemberReport(
                 fields.text("proposal"),
                 config(map),
                 VolumeReport.from(fields.object("disk").orElse(FieldReader.EMPTY)),
-                fields.object("tls").map(TlsReport::from),
+                fields.object("backup").map(BackupReport::from), fields.object("tls").map(TlsReport::from),
                 AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)));
     }
 
@@ -122,7 +123,7 @@ public record MemberReport(
                 .putIfKnown("configVersion", configVersion())
                 .putIfKnown("config", config.map(EnsembleConfig::lines))
                 .putIfKnown("peers", config.map(this::peers))
-                .put("disk", disk.toMap())
+                .put("disk", disk.toMap()).putIfKnown("backup", backup.map(BackupReport::toMap))
                 .putIfKnown("tls", tls.map(TlsReport::toMap))
                 .put("auth", auth.toMap())
                 .toMap();

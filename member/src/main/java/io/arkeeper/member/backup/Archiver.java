@@ -1,7 +1,8 @@
 package io.arkeeper.member.backup;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.arkeeper.core.EnsembleId;
-import io.arkeeper.core.backup.BackupState;
+import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.member.Loop;
@@ -38,7 +39,8 @@ public final class Archiver implements AutoCloseable {
     private final LogTail log;
     private final Archive archive;
     private final VerificationProcess verification;
-    private final InstantSource clock = InstantSource.system();
+    private final AtomicBoolean snapshotWanted = new AtomicBoolean();
+private final InstantSource clock = InstantSource.system();
     private final RepeatedTask shipping = new RepeatedTask("the backup of transactions", Duration.ofSeconds(2));
     private final RepeatedTask upkeep = new RepeatedTask("the upkeep of the backup", Duration.ofMinutes(1));
     private final RepeatedTask verifying = new RepeatedTask("the verification of the backup", Duration.ofHours(1));
@@ -83,7 +85,7 @@ public final class Archiver implements AutoCloseable {
         shipping.restartIn(Duration.ZERO);
         verifying.restartIn(SETTLED);
         LogShipper shipper = new LogShipper(term, ensemble.get(), archive, log, clock);
-        return new Duty(shipper, new Upkeep(shipper, archive, settings, clock));
+        return new Duty(shipper, new Upkeep(shipper, archive, settings, snapshotWanted, clock));
     }
 
     /** Archives the rest of a term that has ended; after an uninstall or a restore, no other leader does. */
@@ -130,7 +132,7 @@ public final class Archiver implements AutoCloseable {
     }
 
     public void requestSnapshot() {
-        leading().ifPresent(each -> each.upkeep().wantSnapshot());
+        snapshotWanted.set(true);
         shipping.restartIn(Duration.ZERO);
         upkeep.restartIn(Duration.ZERO);
     }
@@ -142,13 +144,15 @@ public final class Archiver implements AutoCloseable {
     public long archivedZxid() { return leading().flatMap(each -> each.shipper().archived()).map(Position::zxid).orElse(seenInArchive); }
 
     /** Empty unless this member leads. */
-    public Optional<BackupState> state() {
-        return leading().map(each -> new BackupState(archive.toString(), each.shipper().archived(), each.shipper().lag(),
-                each.upkeep().snapshotAt(), each.upkeep().verifiedAt(), shipping.problem().or(upkeep::problem), verificationProblem(each.upkeep())));
+    public Optional<BackupReport> state() {
+        return leading().map(each -> new BackupReport(archive.toString(), each.shipper().archived(), each.shipper().lag(),
+                each.upkeep().snapshotAt(), each.upkeep().verifiedAt(), shipping.problem().or(upkeep::problem), verificationProblem(each.upkeep())))
+// a new leader, before it has taken the backup over
+.or(() -> terms.get().map(_ -> BackupReport.unknown(archive.toString())));
     }
 
     private Optional<String> verificationProblem(Upkeep state) {
-        return verifying.problem().filter(_ -> needsVerification(state)).map(why -> "the backup is not verified: " + why)
+        return verifying.problem().filter(_ -> needsVerification(state))
                 .or(() -> state.lastVerification().filter(last -> !last.passed()).map(last ->
                         "the verification of %s found damage in the backup; run 'arkeeper backup verify' to check the snapshot that followed".formatted(last.at())));
     }

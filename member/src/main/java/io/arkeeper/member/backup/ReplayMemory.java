@@ -14,15 +14,16 @@ public final class ReplayMemory {
 
     private ReplayMemory() {}
 
-    /** Bytes. */
-    public static long available() throws IOException {
-        long limit = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class).getTotalMemorySize();
-        Matcher free = Pattern.compile("MemAvailable:\\s*(\\d+) kB").matcher(Files.readString(Path.of("/proc/meminfo")));
-        return of(Runtime.getRuntime().maxMemory(), limit, free.find() ? Long.parseLong(free.group(1)) << 10 : limit);
-    }
+    /** Bytes; at least what a small backup needs. */
+public static long available() throws IOException { return Math.clamp(spare(), BUFFERS, Runtime.getRuntime().maxMemory() + BUFFERS); }
 
-    /** @param limit of the container, or the node's memory */
-    static long of(long memberHeap, long limit, long freeOnNode) {
-        return Math.clamp(Math.min(limit - memberHeap, freeOnNode) - BESIDE_HEAPS, BUFFERS, memberHeap + BUFFERS);
-    }
+/** A replay that no operator has asked for must not put the member at risk. */
+static void requireRoom() throws IOException {
+if (spare() < BUFFERS) { throw new IOException("the pod or its node has no memory for a replay beside the member; raise resources.limits.memory to twice the heap plus 512Mi, or set backup.verifyHours to 0"); }
 }
+
+private static long spare() throws IOException {
+long limit = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class).getTotalMemorySize();
+        Matcher free = Pattern.compile("MemAvailable:\\s*(\\d+) kB").matcher(Files.readString(Path.of("/proc/meminfo")));
+        long freeOnNode = free.find() ? Long.parseLong(free.group(1)) << 10 : limit;
+return Math.min(limit - Runtime.getRuntime().maxMemory(), freeOnNode) - BESIDE_HEAPS; }}

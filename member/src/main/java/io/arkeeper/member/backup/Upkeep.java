@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.arkeeper.core.backup.ArchivedSnapshot;
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.database.Zxid;
@@ -23,19 +24,20 @@ final class Upkeep {
     private final LogShipper shipper;
     private final Archive archive;
     private final BackupSettings settings;
-    private final InstantSource clock;
+    private final AtomicBoolean snapshotWanted;
+private final InstantSource clock;
 
     private volatile Optional<ArchivedSnapshot> newest = Optional.empty();
     private volatile List<Verification> verifications = List.of();
-    private volatile boolean snapshotWanted;
+    
     private Instant nextListing = Instant.MIN;
     private long bytesAtSnapshot;
 
-    Upkeep(LogShipper shipper, Archive archive, BackupSettings settings, InstantSource clock) {
+    Upkeep(LogShipper shipper, Archive archive, BackupSettings settings, AtomicBoolean snapshotWanted, InstantSource clock) {
         this.shipper = shipper;
         this.archive = archive;
         this.settings = settings;
-        this.clock = clock;
+        this.snapshotWanted = snapshotWanted; this.clock = clock;
     }
 
     void run() throws IOException, InterruptedException {
@@ -63,7 +65,7 @@ final class Upkeep {
     }
 
     private boolean needsSnapshot(TimelineFiles timeline, Instant now) throws IOException {
-        if (snapshotWanted || newest.isEmpty() || settings.schedule().needsSnapshot(newest.get(), shipper.bytes() - bytesAtSnapshot, lastVerification(), now)) {
+        if (snapshotWanted.get() || newest.isEmpty() || settings.schedule().needsSnapshot(newest.get(), shipper.bytes() - bytesAtSnapshot, lastVerification(), now)) {
             return true;
         }
         if (now.isBefore(nextListing) || timeline.list(newest.get().start()).isComplete()) {
@@ -74,18 +76,18 @@ final class Upkeep {
     }
 
     private void snapshot(TimelineFiles timeline) throws IOException, InterruptedException {
-        snapshotWanted = false;
+        snapshotWanted.set(false);
         bytesAtSnapshot = shipper.bytes();
         try {
             newest = Optional.of(new SnapshotUpload(shipper, timeline, clock).run());
         } catch (IOException e) {
-            snapshotWanted = true;
+            snapshotWanted.set(true);
             throw e;
         }
         LOG.info("archived a snapshot of {}", newest.get().end());
     }
 
-    void wantSnapshot() { snapshotWanted = true; }
+    
 
     Optional<Instant> snapshotAt() { return newest.map(snapshot -> snapshot.end().time()); }
 

@@ -21,7 +21,7 @@ final class VerificationProcess {
 
     VerificationProcess(BackupSettings settings) { this.settings = settings; }
 
-    void run() throws IOException {
+    void run() throws IOException { ReplayMemory.requireRoom();
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
         command.addAll(ProgramLine.arguments(ReplayMemory.available()));

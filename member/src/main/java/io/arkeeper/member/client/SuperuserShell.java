@@ -74,7 +74,12 @@ public final class SuperuserShell {
         System.exit(shell.run(options.subList(4, options.size()), prompts));
     }
 
-    private int run(List<String> command, boolean prompts) throws InterruptedException {
+    /** A session of the superuser, for other programs in the pod. */
+public static ZooKeeper session(String user, String member, String client, String control) throws IOException, InterruptedException {
+return new SuperuserShell(member, client, new SuperuserTicket(control, user), System.out, System.err).open();
+}
+
+private int run(List<String> command, boolean prompts) throws InterruptedException {
         try {
             SessionCommandLine commands = new SessionCommandLine(this::open, member, err);
             int code = code(command.isEmpty() ? converse(commands, prompts) : commands.execute(command));

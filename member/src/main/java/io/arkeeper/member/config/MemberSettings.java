@@ -33,4 +33,4 @@ public record MemberSettings(
         MemberOptions options,
         Optional<TlsSettings> tls,
         AuthSettings auth,
-        GracePeriod grace) {}
+        GracePeriod grace, BackupSettings backup) {}

@@ -122,6 +122,7 @@ public final class SettingsReader {
         Optional<Topology> topology = attempt(() -> new ServersFile(config).applyTo(smallest.orElse(NOWHERE)));
         Optional<AuthSettings> auth = attempt(() -> auth(config, identity, topology, tls.orElse(Optional.empty())));
         Optional<GracePeriod> grace = attempt(this::grace);
+Optional<BackupSettings> backup = attempt(() -> BackupSettings.read(environment));
         properties.unknownKeys().forEach(key -> problems.add(unknown("key in " + file, key, properties.knownKeys())));
         problems.addAll(properties.problems());
         if (!problems.isEmpty()) {
@@ -138,7 +139,7 @@ public final class SettingsReader {
                 options.orElseThrow(),
                 tls.orElseThrow(),
                 auth.orElseThrow(),
-                grace.orElseThrow());
+                grace.orElseThrow(), backup.orElseThrow());
     }
 
     /** Read from the environment, because it belongs to the pod: the ConfigMap may be newer. */
@@ -192,11 +193,11 @@ public final class SettingsReader {
                 httpsPort));
     }
 
-    private void refuseUnknownVariables() {
+    private void refuseUnknownVariables() { Set<String> known = new TreeSet<>(VARIABLES); known.addAll(BackupSettings.VARIABLES);
         environment.keySet().stream()
-                .filter(name -> name.startsWith("ARKEEPER_") && !VARIABLES.contains(name))
+                .filter(name -> name.startsWith("ARKEEPER_") && !known.contains(name))
                 .sorted()
-                .map(name -> unknown("environment variable", name, VARIABLES))
+                .map(name -> unknown("environment variable", name, known))
                 .forEach(problems::add);
     }
 

@@ -23,6 +23,7 @@ public final class GuardedDatabase extends CustomFileTxnSnapLog {
 
     private final Consumer<IOException> failed;
     private volatile IOException failure;
+private volatile boolean truncated;
 
     /** @param failed is told the first failure, from the thread that wrote; it must not wait for that thread */
     public GuardedDatabase(File logs, File snapshots, Consumer<IOException> failed) throws IOException {
@@ -72,14 +73,18 @@ public final class GuardedDatabase extends CustomFileTxnSnapLog {
         });
     }
 
-    /** A snapshot is written in parallel to the log, so it must not wait for it. An unfinished one is deleted. */
+    @Override public boolean truncateLog(long zxid) { truncated = true; return super.truncateLog(zxid); }
+
+/** A snapshot is written in parallel to the log, so it must not wait for it. An unfinished one is deleted. */
     @Override
     public File save(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean sync) throws IOException {
         refuseAfterFailure();
         File file = new File(getSnapDir(), Util.makeSnapshotName(tree.lastProcessedZxid));
         boolean existed = file.exists();
         try {
-            return super.save(tree, sessions, sync);
+            if (sync || truncated) { // a learner after SNAP or TRUNC, which applies transactions without logging them
+LogStart.write(getSnapDir().toPath(), tree.lastProcessedZxid); truncated = false; }
+return super.save(tree, sessions, sync);
         } catch (IOException e) {
             if (!existed && file.exists() && !SnapStream.isValidSnapshot(file)) {
                 Files.deleteIfExists(file.toPath());

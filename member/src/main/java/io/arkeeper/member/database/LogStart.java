@@ -7,7 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import static java.nio.charset.StandardCharsets.UTF_8;
 /**
- * The file {@code syncedAt} beside the snapshots: the zxid of the last full copy that a leader sent. Up to it, the log
+ * The file {@code syncedAt} beside the snapshots: the zxid at which a leader last replaced or cut the data. Up to it, the log
  * lacks transactions and may hold proposals that were never committed, and nothing in the log shows that.
  */
 final class LogStart {

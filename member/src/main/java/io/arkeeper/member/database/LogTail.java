@@ -1,5 +1,6 @@
 package io.arkeeper.member.database;
 
+import java.util.NavigableSet;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
 import java.io.BufferedInputStream;

@@ -1,5 +1,7 @@
 package io.arkeeper.member.database;
 
+import org.apache.jute.OutputArchive;
+import org.apache.zookeeper.server.ReferenceCountedACLCache;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

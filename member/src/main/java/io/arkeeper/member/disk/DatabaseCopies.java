@@ -140,7 +140,7 @@ final class DatabaseCopies {
         }
     }
 
-    private static void delete(Path directory) throws IOException {
+    static void delete(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.arkeeper.member.disk;
 
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberIdentity;
@@ -61,7 +62,9 @@ public final class RestoreFiles {
 
     public void expect(RestoreOrder order) { write(expected, order); }
 
-    public Optional<RestoreOrder> expected() { return read(expected); }
+    public void forget() { DiskFailures.writing(paths.root(), () -> Files.deleteIfExists(expected)); }
+
+public Optional<RestoreOrder> expected() { return read(expected); }
 
     /** From here on the restore completes without the command. */
     public void begin(RestoreOrder order) {

@@ -5,7 +5,7 @@ import io.arkeeper.core.Verdict;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.lifecycle.RestoreRequests;
 import java.io.IOException;
-import java.lang.reflect.Member;
+import io.arkeeper.member.lifecycle.Member;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.arkeeper.member.http;
 
+import io.arkeeper.member.lifecycle.RestoreRequests;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.ControlPortHint;
 import io.arkeeper.core.Verdict;
@@ -74,7 +75,8 @@ public final class MemberHttp implements AutoCloseable {
     private final Routes open;
     private final Optional<Routes> secure;
     private final Routes control;
-    private final Counts refused;
+    private final RestoreRequests restores;
+private final Counts refused;
     private final Counts unread;
 
     /**
@@ -138,7 +140,7 @@ public final class MemberHttp implements AutoCloseable {
         control.on("POST", "/write", body -> written(member))
                 .on("POST", "/superuser", body -> ticket(member.superusers(), body));
         control.on("GET", MEMBER, self).on("GET", ENSEMBLE, all);
-        Repair repair = new Repair(member);
+        restores = new RestoreRequests(member, stop); new BackupRoutes(member, restores).addTo(control); Repair repair = new Repair(member);
         control.on("GET", "/disk", body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
                 .on("POST", "/resync", body -> ordered(repair.resync(body), stop))
                 .on("POST", "/recover", body -> ordered(repair.recover(body), stop));
@@ -178,7 +180,7 @@ public final class MemberHttp implements AutoCloseable {
     public void start() {
         open.start();
         secure.ifPresent(Routes::start);
-        control.start();
+        control.start(); restores.watch();
     }
 
     /** Once all members use TLS, requests in plaintext get no answer on the pod network. */
@@ -213,6 +215,6 @@ public final class MemberHttp implements AutoCloseable {
     public void close() {
         open.close();
         secure.ifPresent(Routes::close);
-        control.close();
+        control.close(); restores.close();
     }
 }

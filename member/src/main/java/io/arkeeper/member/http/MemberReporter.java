@@ -1,5 +1,6 @@
 package io.arkeeper.member.http;
 
+import io.arkeeper.member.backup.Archiver;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
@@ -76,7 +77,7 @@ final class MemberReporter {
                 proposes ? Optional.empty() : ensemble,
                 proposes ? ensemble : Optional.empty(),
                 status.config(),
-                volume(status),
+                volume(status), member.archiver().flatMap(Archiver::state),
                 member.tls().map(MemberReporter::tls),
                 auth(member.auth()));
     }

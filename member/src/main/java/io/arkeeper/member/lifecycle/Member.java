@@ -1,5 +1,6 @@
 package io.arkeeper.member.lifecycle;
 
+import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
@@ -96,7 +97,8 @@ public final class Member {
     private volatile Optional<MemberDisk> disk = Optional.empty();
     private volatile Optional<EmbeddedServer> server = Optional.empty();
     private volatile Optional<LeaderLoop> leaderLoop = Optional.empty();
-    private volatile Optional<DiskSpace> fullVolume = Optional.empty();
+    private volatile Optional<MemberBackup> backup = Optional.empty();
+private volatile Optional<DiskSpace> fullVolume = Optional.empty();
     private volatile Optional<String> foreign = Optional.empty();
 
     /**
@@ -164,7 +166,8 @@ public final class Member {
 
     private DiskFinding examine(MemberDisk own) {
         OrderExecution execution = new OrderExecution(settings.identity(), own, status, topology, questions);
-        return new DiskExamination(settings, own, status, stop, execution, random).examine();
+        DiskFinding found = new DiskExamination(settings, own, status, stop, execution, random).examine();
+return new RestoreExecution(settings.identity(), own, status, stop, topology, questions).carryOut(found);
     }
 
     private Optional<EnsembleConfig> firstConfiguration(MemberDisk own, DiskFinding found) {
@@ -259,7 +262,7 @@ public final class Member {
             watch.start();
             diskWatch.start();
             membership.start();
-            chroots.start();
+            chroots.start(); backup = settings.backup().target().map(_ -> new MemberBackup(settings, own, embedded, status, metrics));
             leaderLoop = Optional.of(membership);
             Thread.ofPlatform().daemon().name("rehearse-stop").start(this::rehearseStop);
             embedded.run();
@@ -369,7 +372,12 @@ public final class Member {
         return auth;
     }
 
-    /** Administrators' sessions. */
+    /** Empty without a {@code backup.target}, and before the server starts. */
+public Optional<Archiver> archiver() { return backup.map(MemberBackup::archiver); }
+
+List<String> predecessors() { return server.map(EmbeddedServer::predecessors).orElse(List.of()); }
+
+/** Administrators' sessions. */
     public SuperuserSessions superusers() {
         return superusers;
     }
@@ -406,7 +414,7 @@ public final class Member {
                 Thread.currentThread().interrupt();
             }
         });
-        tls.ifPresent(MemberTls::close);
+        backup.ifPresent(MemberBackup::close); tls.ifPresent(MemberTls::close);
         auth.close();
         questions.close();
         disk.ifPresent(MemberDisk::close);

@@ -55,9 +55,10 @@ public final class RestoreRequests implements AutoCloseable {
     }
 
     private synchronized void follow(RestoreOrder order) {
-        if (files.expected().equals(Optional.of(order))) {
-            begin(order);
-        }
+        if (!files.expected().equals(Optional.of(order))) { return; }
+if (member.status().ensemble().equals(Optional.of(order.ensemble()))) {
+files.forget(); // it was down, and has joined like any member with outdated data
+} else { begin(order); }
     }
 
     /** @param body a {@link RestoreOrder} */

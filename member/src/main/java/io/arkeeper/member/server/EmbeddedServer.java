@@ -1,5 +1,7 @@
 package io.arkeeper.member.server;
 
+import org.apache.zookeeper.server.quorum.GuardedLeader;
+import java.util.List;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
@@ -59,6 +61,7 @@ public final class EmbeddedServer {
     private final Main main = new Main();
     private volatile GuardedPeer peer;
     private volatile boolean stopped;
+private boolean purges = true;
     private volatile Optional<IOException> writeFailure = Optional.empty();
 
     /**
@@ -116,7 +119,7 @@ public final class EmbeddedServer {
         ProviderRegistry.initialize(); // with those of this file, whatever was asked for in this process before
         DatadirCleanupManager purge = new DatadirCleanupManager(
                 config.getDataDir(), config.getDataLogDir(), config.getSnapRetainCount(), config.getPurgeInterval());
-        purge.start();
+        if (purges) { purge.start(); }
         try {
             main.runFromConfig(config);
         } catch (BindException e) {
@@ -135,7 +138,7 @@ public final class EmbeddedServer {
                                     .isPresent()); // ZooKeeper reports some damage as an unexpected error
             throw unreadable ? unreadable(config, e) : e;
         } finally {
-            purge.shutdown();
+            if (purges) { purge.shutdown(); }
             if (peer != null) {
                 peer.shutdown(); // where the start failed, its ports are bound already
             }
@@ -260,7 +263,20 @@ public final class EmbeddedServer {
         return last < 0 ? OptionalLong.empty() : OptionalLong.of(last);
     }
 
-    /** Whether this server leads and serves. */
+    /** Switches ZooKeeper's own purge off. Call it before {@link #run()}. */
+public void leavePurgeToCaller() { purges = false; }
+
+/** Empty unless this server leads and serves. */
+public Optional<LeaderTerm> term() {
+return Optional.ofNullable(peer).map(running -> running.leader).filter(GuardedLeader.class::isInstance).<LeaderTerm>map(leader -> new EmbeddedTerm((GuardedLeader) leader, clients)).filter(LeaderTerm::leads);
+}
+
+/** See {@link LeaderTerm#predecessors()}. */
+public List<String> predecessors() {
+return Optional.ofNullable(peer).map(QuorumPeer::getActiveServer).map(EmbeddedTerm::predecessors).orElse(List.of());
+}
+
+/** Whether this server leads and serves. */
     public boolean leads() {
         GuardedPeer running = peer;
         return running != null

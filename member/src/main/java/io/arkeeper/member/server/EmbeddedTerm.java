@@ -15,6 +15,8 @@ import org.apache.zookeeper.server.quorum.GuardedLeader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 /** The term of the embedded server. */
 record EmbeddedTerm(GuardedLeader leader, ZooKeeperServer server, InetSocketAddress clients) implements LeaderTerm {
+EmbeddedTerm(GuardedLeader leader, InetSocketAddress clients) { this(leader, leader.server(), clients); }
+
 
     @Override
     public boolean leads() { return server.isRunning(); }
@@ -24,13 +26,11 @@ record EmbeddedTerm(GuardedLeader leader, ZooKeeperServer server, InetSocketAddr
 
     @Override
     public long barrier() throws IOException, InterruptedException {
-        try (ZooKeeper client = new LocalAdminSession(clients).open()) {
+        requireLeading(); try (ZooKeeper client = new LocalAdminSession(clients).open()) {
             client.multi(List.of(Op.check("/", -1)));
             long applied = server.getLastProcessedZxid();
-            if (!leads()) { // asked afterwards, because a server that shuts down applies its proposals too
-                throw new IOException("this member no longer leads");
-            }
-            return applied;
+            requireLeading(); // again, because a server that shuts down applies its proposals too
+return applied;
         } catch (KeeperException | IOException e) {
             throw new IOException("the leader cannot commit a transaction (%s); run 'arkeeper doctor'".formatted(e.getMessage()), e);
         }
@@ -46,4 +46,6 @@ record EmbeddedTerm(GuardedLeader leader, ZooKeeperServer server, InetSocketAddr
         return Optional.ofNullable(server.getZKDatabase().getNode(ReplayedTree.PREDECESSORS)).map(DataNode::getData)
                 .map(data -> List.of(new String(data, UTF_8).split(" "))).orElse(List.of());
     }
+
+private void requireLeading() throws IOException { if (!leads()) { throw new IOException("this member no longer leads"); } }
 }

@@ -1,5 +1,6 @@
 package io.arkeeper.member.testing;
 
+import io.arkeeper.member.config.BackupSettings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -81,7 +82,7 @@ public final class TestMember implements AutoCloseable {
                 MemberOptions.read(given),
                 Optional.empty(),
                 NO_AUTHENTICATION,
-                GracePeriod.DEFAULT);
+                GracePeriod.DEFAULT, BackupSettings.read(Map.of()));
     }
 
     private static MemberSettings with(
@@ -102,8 +103,7 @@ public final class TestMember implements AutoCloseable {
                 bindAddress,
                 settings.options(),
                 tls,
-                auth,
-                grace);
+                auth, grace, settings.backup());
     }
 
     /** The same with the transaction log on a volume of its own. */
@@ -150,7 +150,12 @@ public final class TestMember implements AutoCloseable {
                 settings.grace());
     }
 
-    /** The same with TLS. */
+    /** The same with a backup in a folder. */
+public static MemberSettings withBackup(MemberSettings settings, Path folder) {
+return new MemberSettings(settings.identity(), settings.topology(), settings.zooCfg(), settings.data(), settings.txnLog(), settings.config(), settings.bindAddress(), settings.options(), settings.tls(), settings.auth(), settings.grace(), BackupSettings.read(Map.of("ARKEEPER_BACKUP_TARGET", "file://" + folder)));
+}
+
+/** The same with TLS. */
     public static MemberSettings withTls(MemberSettings settings, TlsSettings tls) {
         return with(
                 settings,

@@ -24,6 +24,9 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * pod that a process cannot follow are refused.
  */
 public final class ReleaseReader {
+/** The claim for a backup's folder. Nothing is mounted for it: a process uses the machine's folder of that path. */
+public static final String THIS_MACHINE = "this-machine";
+
 
     private final Map<String, List<Tree>> objects = new LinkedHashMap<>();
 
@@ -175,14 +178,14 @@ public final class ReleaseReader {
                 throw new UnusableContent(
                         "%s uses the Secret %s, which the chart does not create and local runs do not have: use tls.selfSigned for TLS and"
                                         .formatted(volume, name)
-                                + " --users for users, and remove auth.quorum and auth.kerberos");
+                                + " --users for users, --s3-credentials and --backup-key for a backup, and remove auth.quorum and auth.kerberos");
             }
             return new VolumeSource.ConfigMapFiles(secret(name));
         }
         if (volume.has("configMap")) {
             return new VolumeSource.ConfigMapFiles(volume.tree("configMap").requiredText("name"));
         }
-        if (volume.has("emptyDir")) {
+        if (volume.has("emptyDir") || volume.tree("persistentVolumeClaim").text("claimName").equals(Optional.of(THIS_MACHINE))) {
             return new VolumeSource.EmptyDirectory();
         }
         throw new UnusableContent("%s is of the kind %s, which local runs do not support"

@@ -24,7 +24,7 @@ record PathTask(Archive archive, Dialogue dialogue) {
         }
         try (ZooKeeper live = SuperuserShell.session(request.required("user"), request.required("pod"), request.required("client"), request.required("control"))) {
             List<PathChange> changes = PathComparison.changes(replay.tree(), live, path);
-            boolean dryRun = request.text("dryRun").isPresent();
+            boolean dryRun = request.isTrue("dryRun");
             show(changes, dryRun ? changes.size() : SHOWN);
             if (!dryRun && !changes.isEmpty()) {
                 dialogue.ask(ProgramLine.Kind.CONFIRM, "%s gets its state of %s.".formatted(path, replay.reached()))

@@ -25,7 +25,7 @@ record PrepareTask(Archive archive, Dialogue dialogue) {
         dialogue.say(replay.sentence());
         EnsembleId ensemble = EnsembleId.random(new SecureRandom());
         long epoch = catalog.epochAfter(Long.parseLong(request.required("epoch")));
-        Set<String> predecessors = new TreeSet<>(request.texts("ensembles"));
+        Set<String> predecessors = new TreeSet<>(request.texts("ensembles")); predecessors.addAll(request.texts("replaced"));
         String owner = catalog.timelines().getLast().id().ensemble().value();
         if (request.isOwnTarget() && predecessors.add(owner)) {
             dialogue.say("%s was written by ensemble %s. This ensemble takes it over; if that one still runs, its backup ends".formatted(archive, owner));

@@ -19,7 +19,9 @@ record ProgramRequest(Map<String, Object> fields) {
 
     Optional<String> text(String key) { return Optional.ofNullable(fields.get(key)).map(String::valueOf); }
 
-    String required(String key) {
+    boolean isTrue(String key) { return Boolean.TRUE.equals(fields.get(key)); }
+
+String required(String key) {
         return text(key).orElseThrow(() -> new InvalidSetting("the request lacks '%s'; use the command of the image's version".formatted(key)));
     }
 

@@ -26,7 +26,7 @@ record VerifyTask(Archive archive, Dialogue dialogue) {
             note(request, false);
             throw e;
         }
-        if (request.text("all").isPresent()) {
+        if (request.isTrue("all")) {
             for (Timeline timeline : catalog.timelines()) {
                 verifyOlder(timeline, timeline.id().equals(catalog.timelines().getLast().id()));
             }

@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup.store;
 
+import java.net.http.HttpTimeoutException;
 import io.arkeeper.member.config.S3Settings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
+import org.apache.zookeeper.server.ZooKeeperServer;
 import io.arkeeper.member.admission.ConnectionFilter;
 import io.arkeeper.member.admission.FilteringServerSocket;
 import io.arkeeper.member.admission.QuorumMessageParser;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It is in ZooKeeper's package because {@link #createServerSocket} is package-private.
  */
-final class GuardedLeader extends OrderedSyncLeader {
+public final class GuardedLeader extends OrderedSyncLeader {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardedLeader.class);
 
@@ -58,7 +59,12 @@ final class GuardedLeader extends OrderedSyncLeader {
         }
     }
 
-    private void beginToWait() {
+    public ZooKeeperServer server() { return zk; }
+
+/** The newest transaction that a quorum has acknowledged, or an earlier one: it takes no lock that writes need. */
+public long committed() { return lastCommitted; }
+
+private void beginToWait() {
         synchronized (lock) {
             waiting = Thread.currentThread();
         }

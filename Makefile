@@ -5,7 +5,7 @@ SHELL := /bin/bash
 MVN := source scripts/jdk && find_jdk && mvn -B -ntp
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-parallel test-arm64 test-cluster format generate bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-tls bench-bundle soak clean
+.PHONY: help build test test-parallel test-arm64 test-cluster format generate bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-backup bench-tls bench-bundle soak clean
 
 help: ## Show this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9-]+):.*## (.*)/  make \1\t\2/' | expand -t 23
@@ -51,6 +51,9 @@ bench-tuning: ## Measure what other options for the JVM and ZooKeeper change
 
 bench-join: ## Measure how members join 10^4, 10^5 and 10^6 znodes
 	@scripts/bench-join
+
+bench-backup: ## Measure what the backup costs, how far it lags, and restores
+	@scripts/bench-backup
 
 bench-tls: ## Measure what TLS and malformed messages cost
 	@scripts/bench-tls

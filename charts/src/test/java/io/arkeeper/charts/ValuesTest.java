@@ -48,6 +48,7 @@ class ValuesTest {
                         ServiceValues.examples(),
                         TlsValues.examples(),
                         AuthValues.examples(),
+                        BackupValues.examples(),
                         ObjectValues.examples())
                 .flatMap(examples -> examples);
     }

@@ -1,8 +1,8 @@
 package io.arkeeper.cli;
 
-import io.arkeeper.cli.backup.RestoreCommand;
-import io.arkeeper.cli.backup.BackupCommand;
 import io.arkeeper.cli.access.ZkCommand;
+import io.arkeeper.cli.backup.BackupCommand;
+import io.arkeeper.cli.backup.RestoreCommand;
 import io.arkeeper.cli.bundle.BundleCommand;
 import io.arkeeper.cli.bundle.BundleContext;
 import io.arkeeper.cli.bundle.BundleSources;
@@ -93,7 +93,9 @@ public final class Main implements Runnable {
                 .with("roll", RollCommand.class, () -> new RollCommand(cli))
                 .with("uninstall", UninstallCommand.class, () -> new UninstallCommand(cli))
                 .with("doctor", DoctorCommand.class, () -> new DoctorCommand(cli))
-                .group("backup", BackupCommand.class, arguments -> BackupCommand.with(cli, arguments)).with("restore", RestoreCommand.class, () -> new RestoreCommand(cli)).with("recover", RecoverCommand.class, () -> new RecoverCommand(cli))
+                .group("backup", BackupCommand.class, arguments -> BackupCommand.with(cli, arguments))
+                .with("restore", RestoreCommand.class, () -> new RestoreCommand(cli))
+                .with("recover", RecoverCommand.class, () -> new RecoverCommand(cli))
                 .group("member", MemberCommand.class, arguments -> MemberCommand.with(cli, arguments))
                 .with("template", TemplateCommand.class, () -> new TemplateCommand(cli))
                 .group(

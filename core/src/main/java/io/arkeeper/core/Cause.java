@@ -28,8 +28,8 @@ public enum Cause {
     VOTERS_DOWN("voters-down"),
     /** Too few voters hold data, even if all were up: no leader can be elected without a decision of people. */
     DATA_LOST("data-lost"),
-/** It waits for other members to do their part of a restore. */
-RESTORING("restoring"),
+    /** It waits for other members to do their part of a restore. */
+    RESTORING("restoring"),
     /** A transaction log or snapshot is damaged. */
     DATABASE_UNREADABLE("database-unreadable"),
     /** The server in this process has not answered for some seconds. */

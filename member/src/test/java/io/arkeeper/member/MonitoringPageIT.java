@@ -51,7 +51,7 @@ final class MonitoringPageIT {
         Set<String> wanted = names(METRIC, String.join("\n", names(RULES, text)));
 
         try (TestMember member = TestMember.start(TestMember.withTls(
-                TestMember.settings(root, 0, 1),
+                TestMember.withBackup(TestMember.settings(root, 0, 1), root.resolve("backup")),
                 new TlsSettings(secret.directory(), true, false, ClientAuth.NEED, 2281, 8443)))) {
             member.awaitReady(Duration.ofSeconds(60));
             String page = member.get("/metrics").body();

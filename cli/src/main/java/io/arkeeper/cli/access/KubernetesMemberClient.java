@@ -1,12 +1,12 @@
 package io.arkeeper.cli.access;
 
-import io.arkeeper.cli.kube.PodProcess;
-import java.util.ArrayList;
-import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.cli.command.ClusterOptions.Connection;
 import io.arkeeper.cli.kube.Cluster.PodName;
+import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.local.HttpGet;
+import io.arkeeper.core.backup.ProgramLine;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,15 +35,21 @@ record KubernetesMemberClient(Connection connection, List<String> pods, int http
         return connection.cluster().tell(name(pod), controlPort, path, body, ACTION_TIMEOUT);
     }
 
-    @Override public PodProcess java(String pod, List<String> arguments) {
-List<String> command = new ArrayList<>(List.of("env"));
-ProgramLine.JVM_VARIABLES.forEach(variable -> command.addAll(List.of("-u", variable)));
-command.addAll(ZkCommand.JAVA); command.addAll(arguments);
-return connection.cluster().exec(name(pod), command); }
+    @Override
+    public PodProcess java(String pod, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("env"));
+        ProgramLine.JVM_VARIABLES.forEach(variable -> command.addAll(List.of("-u", variable)));
+        command.addAll(ZkCommand.JAVA);
+        command.addAll(arguments);
+        return connection.cluster().exec(name(pod), command);
+    }
 
-@Override public String user() { return ZkShell.plain(ZkCommand.user(connection)); }
+    @Override
+    public String user() {
+        return ZkShell.plain(ZkCommand.user(connection));
+    }
 
-private PodName name(String pod) {
+    private PodName name(String pod) {
         return new PodName(connection.namespace(), pod);
     }
 

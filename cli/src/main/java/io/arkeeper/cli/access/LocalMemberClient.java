@@ -1,11 +1,11 @@
 package io.arkeeper.cli.access;
 
 import io.arkeeper.cli.kube.PodProcess;
-import io.arkeeper.cli.local.MemberDistribution;
-import java.io.IOException;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.Instance;
+import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.PodStatus;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,12 +35,19 @@ record LocalMemberClient(Instance instance, MemberDistribution distribution) imp
         return HttpGet.post(address(pod), controlPort, path, body, ACTION_TIMEOUT);
     }
 
-    @Override public PodProcess java(String pod, List<String> arguments) throws IOException {
-return new LocalProcess(new ProcessBuilder(distribution.java(arguments)).redirectErrorStream(true).start()); }
+    @Override
+    public PodProcess java(String pod, List<String> arguments) throws IOException {
+        return new LocalProcess(new ProcessBuilder(distribution.java(arguments))
+                .redirectErrorStream(true)
+                .start());
+    }
 
-@Override public String user() { return ZkShell.plain(System.getProperty("user.name", "")); }
+    @Override
+    public String user() {
+        return ZkShell.plain(System.getProperty("user.name", ""));
+    }
 
-private String address(String pod) {
+    private String address(String pod) {
         return instance.pods().stream()
                 .filter(status -> status.pod().equals(pod))
                 .findFirst()

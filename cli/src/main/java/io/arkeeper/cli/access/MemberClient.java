@@ -1,8 +1,8 @@
 package io.arkeeper.cli.access;
 
 import io.arkeeper.cli.kube.PodProcess;
-import java.io.IOException;
 import io.arkeeper.cli.local.HttpGet;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -24,12 +24,12 @@ public interface MemberClient extends AutoCloseable {
     HttpGet.Answer tell(String pod, int controlPort, String path, String body);
 
     /** Starts a JVM with the member's class path in the pod; the arguments are flags and the main class. */
-PodProcess java(String pod, List<String> arguments) throws IOException;
+    PodProcess java(String pod, List<String> arguments) throws IOException;
 
-/** The user's name, for the member's log. */
-String user();
+    /** The user's name, for the member's log. */
+    String user();
 
-/** The options that select the same ensemble in another command, with a leading space. */
+    /** The options that select the same ensemble in another command, with a leading space. */
     String options();
 
     @Override

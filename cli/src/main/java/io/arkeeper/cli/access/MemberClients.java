@@ -20,7 +20,8 @@ public final class MemberClients {
     /** @throws CommandFailure if there is none, or it does not run */
     public static MemberClient open(CliContext cli, ReleaseName name, TargetOptions where) {
         return switch (where.of(name, cli)) {
-            case LOCAL -> new LocalMemberClient(running(cli, name), cli.installation().member());
+            case LOCAL ->
+                new LocalMemberClient(running(cli, name), cli.installation().member());
             case CLUSTER -> inCluster(where.connect(cli), name);
         };
     }

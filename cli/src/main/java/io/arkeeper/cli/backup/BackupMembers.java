@@ -1,68 +1,114 @@
 package io.arkeeper.cli.backup;
 
-import java.time.Duration;
-import io.arkeeper.core.Ports;
-import io.arkeeper.core.report.MemberReport;
-import java.util.List;
-import io.arkeeper.cli.kube.ParallelRequests;
-import io.arkeeper.core.report.BackupReport;
-import java.util.function.BooleanSupplier;
-import java.util.Comparator;
-import java.util.Optional;
 import io.arkeeper.cli.access.MemberClient;
+import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
+import io.arkeeper.cli.kube.ParallelRequests;
+import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.terminal.Stopwatch;
-import io.arkeeper.cli.command.CommandFailure;
-import io.arkeeper.cli.local.HttpGet;
+import io.arkeeper.core.Ports;
+import io.arkeeper.core.report.BackupReport;
+import io.arkeeper.core.report.MemberReport;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
 /** The members' reports and control ports, as backup and restore use them. */
 record BackupMembers(MemberClient client) {
-private static final Duration POLL = Duration.ofMillis(200);
-private static final Duration TO_ARCHIVE = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration TO_ARCHIVE = Duration.ofSeconds(10);
 
-Optional<MemberReport> report(String pod) { return MemberReports.read(client.ask(pod, MemberReport.PATH, MemberClient.SHORT)); }
+    Optional<MemberReport> report(String pod) {
+        return MemberReports.read(client.ask(pod, MemberReport.PATH, MemberClient.SHORT));
+    }
 
-/** Of the members that answer. */
-List<MemberReport> reports() {
-var asked = client.pods().stream().map(pod -> ParallelRequests.ask(() -> report(pod))).toList();
-return asked.stream().flatMap(report -> ParallelRequests.answer(report).stream()).toList(); }
+    /** Of the members that answer. */
+    List<MemberReport> reports() {
+        var asked = client.pods().stream()
+                .map(pod -> ParallelRequests.ask(() -> report(pod)))
+                .toList();
+        return asked.stream()
+                .flatMap(report -> ParallelRequests.answer(report).stream())
+                .toList();
+    }
 
-Optional<MemberReport> leader() { return reports().stream().filter(member -> member.ready() && leads(member)).findFirst(); }
+    Optional<MemberReport> leader() {
+        return reports().stream()
+                .filter(member -> member.ready() && leads(member))
+                .findFirst();
+    }
 
-private static boolean leads(MemberReport member) { return member.role().equals("leader"); }
+    private static boolean leads(MemberReport member) {
+        return member.role().equals("leader");
+    }
 
-/** The voter whose pod reads the backup: if possible one that serves and does not lead. */
-MemberReport reader() {
-return reports().stream().filter(member -> member.id() <= member.servers().orElse(0))
-.min(Comparator.comparing((MemberReport member) -> !member.ready()).thenComparing(BackupMembers::leads))
-.orElseThrow(() -> new CommandFailure(ExitCode.NO_QUORUM, "no voter answers, and a backup is read in a voter's pod; `status` says why")); }
+    /** The voter whose pod reads the backup: if possible one that serves and does not lead. */
+    MemberReport reader() {
+        return reports().stream()
+                .filter(member -> member.id() <= member.servers().orElse(0))
+                .min(Comparator.comparing((MemberReport member) -> !member.ready())
+                        .thenComparing(BackupMembers::leads))
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.NO_QUORUM,
+                        "no voter answers, and a backup is read in a voter's pod; `status` says why"));
+    }
 
-/** Has the leader archive and read the verifications now. Returns the leader, if it has a backup. */
-Optional<MemberReport> refresh() {
-Optional<MemberReport> leader = leader().filter(member -> member.backup().isPresent());
-leader.ifPresent(member -> post(member, "/backup", ""));
-return leader; }
+    /** Has the leader archive and read the verifications now. Returns the leader, if it has a backup. */
+    Optional<MemberReport> refresh() {
+        Optional<MemberReport> leader =
+                leader().filter(member -> member.backup().isPresent());
+        leader.ifPresent(member -> post(member, "/backup", ""));
+        return leader;
+    }
 
-/** Whether the backup has all that was committed before this call. */
-boolean awaitArchived() throws InterruptedException {
-Optional<MemberReport> leader = refresh().filter(member -> member.backup().flatMap(BackupReport::problem).isEmpty());
-long committed = leader.flatMap(MemberReport::zxid).map(Long::decode).orElse(0L);
-return leader.isPresent() && await(TO_ARCHIVE, () -> report(leader.get().name()).flatMap(MemberReport::backup).filter(backup -> backup.hasArchived(committed)).isPresent()); }
+    /** Whether the backup has all that was committed before this call. */
+    boolean awaitArchived() throws InterruptedException {
+        Optional<MemberReport> leader = refresh()
+                .filter(member -> member.backup().flatMap(BackupReport::problem).isEmpty());
+        long committed = leader.flatMap(MemberReport::zxid).map(Long::decode).orElse(0L);
+        return leader.isPresent()
+                && await(TO_ARCHIVE, () -> report(leader.get().name())
+                        .flatMap(MemberReport::backup)
+                        .filter(backup -> backup.hasArchived(committed))
+                        .isPresent());
+    }
 
-HttpGet.Answer post(MemberReport member, String path, String body) {
-return client.tell(member.name(), member.controlPort().orElse(Ports.DEFAULT.control()), path, body); }
+    HttpGet.Answer post(MemberReport member, String path, String body) {
+        return client.tell(member.name(), member.controlPort().orElse(Ports.DEFAULT.control()), path, body);
+    }
 
-/** Returns the member's answer, and fails unless it accepts. */
-String tell(MemberReport member, String path, String body) { return accepted(member, post(member, path, body)); }
+    /** Returns the member's answer, and fails unless it accepts. */
+    String tell(MemberReport member, String path, String body) {
+        return accepted(member, post(member, path, body));
+    }
 
-static String accepted(MemberReport member, HttpGet.Answer answer) {
-if (answer.status() == 404) { throw new CommandFailure(ExitCode.BAD_INPUT, "the image of %s is too old for backups; upgrade the release".formatted(member.name())); }
-if (!answer.isSuccess()) { throw new CommandFailure(ExitCode.BACKUP_FAILED, "%s did not accept the request: %s. Nothing was changed; run the command again".formatted(member.name(), answer.body().strip())); }
-return answer.body().strip(); }
+    static String accepted(MemberReport member, HttpGet.Answer answer) {
+        if (answer.status() == 404) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "the image of %s is too old for backups; upgrade the release".formatted(member.name()));
+        }
+        if (!answer.isSuccess()) {
+            throw new CommandFailure(
+                    ExitCode.BACKUP_FAILED,
+                    "%s did not accept the request: %s. Nothing was changed; run the command again"
+                            .formatted(member.name(), answer.body().strip()));
+        }
+        return answer.body().strip();
+    }
 
-/** Whether the condition held in time. */
-static boolean await(Duration timeout, BooleanSupplier condition) throws InterruptedException {
-Stopwatch waiting = Stopwatch.sinceNow();
-while (!condition.getAsBoolean()) { if (waiting.elapsed().compareTo(timeout) > 0) { return false; } Thread.sleep(POLL); }
-return true; }
+    /** Whether the condition held in time. */
+    static boolean await(Duration timeout, BooleanSupplier condition) throws InterruptedException {
+        Stopwatch waiting = Stopwatch.sinceNow();
+        while (!condition.getAsBoolean()) {
+            if (waiting.elapsed().compareTo(timeout) > 0) {
+                return false;
+            }
+            Thread.sleep(POLL);
+        }
+        return true;
+    }
 }

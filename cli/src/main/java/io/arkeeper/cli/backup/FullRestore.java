@@ -1,93 +1,169 @@
 package io.arkeeper.cli.backup;
 
-import java.io.PrintWriter;
 import com.fasterxml.jackson.jr.ob.JSON;
-import java.io.IOException;
-import java.time.Duration;
-import io.arkeeper.core.backup.RestoreStart;
-import java.util.TreeSet;
-import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
+import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.release.Tree;
-import java.util.List;
-import java.util.Set;
-import io.arkeeper.core.MemberId;
 import io.arkeeper.core.EnsembleConfig;
-import java.util.stream.Collectors;
+import io.arkeeper.core.MemberId;
+import io.arkeeper.core.backup.RestoreStart;
+import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.report.MemberReport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.stream.IntStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import io.arkeeper.cli.command.ExitCode;
-import io.arkeeper.cli.command.CommandFailure;
-import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.core.report.FieldWriter;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
  * Replaces all data of an ensemble. One member, the source, replays the backup onto its volume. The others get the order
  * first, and only watch the source. So nothing changes before the source has its order, and no command is needed after.
  */
 final class FullRestore {
-private static final String RESTORE = "/restore";
+    private static final String RESTORE = "/restore";
 
-private final ProgramRun program;
-private final BackupMembers members;
-private final MemberReport source;
-private final PrintWriter out;
+    private final ProgramRun program;
+    private final BackupMembers members;
+    private final MemberReport source;
+    private final PrintWriter out;
 
-FullRestore(ProgramRun program) { this.program = program; this.members = program.members(); this.source = program.reader(); this.out = program.out(); }
+    FullRestore(ProgramRun program) {
+        this.program = program;
+        this.members = program.members();
+        this.source = program.reader();
+        this.out = program.out();
+    }
 
-void rehearse(FieldWriter request) throws IOException {
-try { out.printf("%s can be restored; nothing was changed.%n", prepare(request).requiredText("moment")); } finally { discard(); } }
+    void rehearse(FieldWriter request) throws IOException {
+        try {
+            out.printf(
+                    "%s can be restored; nothing was changed.%n",
+                    prepare(request).requiredText("moment"));
+        } finally {
+            discard();
+        }
+    }
 
-/** @param confirm throws unless the user agrees */
-void run(FieldWriter request, Consumer<String> confirm, Duration timeout) throws IOException, InterruptedException {
-Tree prepared;
-List<MemberReport> ordered;
-try {
-prepared = prepare(request);
-confirm.accept("All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/).".formatted(prepared.requiredText("moment")));
-ordered = answering();
-order(prepared, ordered);
-} catch (CommandFailure e) { discard(); throw e; }
-out.println("The restore has begun; the members finish it even if this command is interrupted.");
-await(prepared.text("ensemble"), ordered, timeout); }
+    /** @param confirm throws unless the user agrees */
+    void run(FieldWriter request, Consumer<String> confirm, Duration timeout) throws IOException, InterruptedException {
+        Tree prepared;
+        List<MemberReport> ordered;
+        try {
+            prepared = prepare(request);
+            confirm.accept(
+                    "All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/)."
+                            .formatted(prepared.requiredText("moment")));
+            ordered = answering();
+            order(prepared, ordered);
+        } catch (CommandFailure e) {
+            discard();
+            throw e;
+        }
+        out.println("The restore has begun; the members finish it even if this command is interrupted.");
+        await(prepared.text("ensemble"), ordered, timeout);
+    }
 
-private Tree prepare(FieldWriter request) throws IOException {
-List<MemberReport> reports = answering();
-return program.run(request.put("epoch", reports.stream().flatMap(member -> member.epoch().stream()).reduce(0L, Math::max))
-.put("replaced", reports.stream().flatMap(member -> member.ensemble().stream()).toList()).toMap()); }
+    private Tree prepare(FieldWriter request) throws IOException {
+        List<MemberReport> reports = answering();
+        return program.run(request.put(
+                        "epoch",
+                        reports.stream()
+                                .flatMap(member -> member.epoch().stream())
+                                .reduce(0L, Math::max))
+                .put(
+                        "replaced",
+                        reports.stream()
+                                .flatMap(member -> member.ensemble().stream())
+                                .toList())
+                .toMap());
+    }
 
-private void discard() { members.post(source, RESTORE, ""); }
+    private void discard() {
+        members.post(source, RESTORE, "");
+    }
 
-private List<MemberReport> answering() {
-List<MemberReport> reports = members.reports();
-List<Integer> voters = voters(reports);
-List<Integer> silent = voters.stream().filter(id -> reports.stream().noneMatch(member -> member.id() == id)).toList();
-if (RestoreStart.areMajority(silent.size(), voters.size())) {
-throw new CommandFailure(ExitCode.NO_QUORUM, "%d of %d voters do not answer, and could continue with the old data; start them, with empty volumes if theirs are lost. Nothing was changed".formatted(silent.size(), voters.size())); }
-return reports; }
+    private List<MemberReport> answering() {
+        List<MemberReport> reports = members.reports();
+        List<Integer> voters = voters(reports);
+        List<Integer> silent = voters.stream()
+                .filter(id -> reports.stream().noneMatch(member -> member.id() == id))
+                .toList();
+        if (RestoreStart.areMajority(silent.size(), voters.size())) {
+            throw new CommandFailure(
+                    ExitCode.NO_QUORUM,
+                    "%d of %d voters do not answer, and could continue with the old data; start them, with empty volumes if theirs are lost. Nothing was changed"
+                            .formatted(silent.size(), voters.size()));
+        }
+        return reports;
+    }
 
-private List<Integer> voters(List<MemberReport> reports) {
-return reports.stream().flatMap(member -> member.config().stream()).max(Comparator.comparingLong(EnsembleConfig::version))
-.map(config -> config.voters().stream().map(MemberId::value)).orElseGet(() -> IntStream.rangeClosed(1, source.servers().orElseThrow()).boxed()).toList(); }
+    private List<Integer> voters(List<MemberReport> reports) {
+        return reports.stream()
+                .flatMap(member -> member.config().stream())
+                .max(Comparator.comparingLong(EnsembleConfig::version))
+                .map(config -> config.voters().stream().map(MemberId::value))
+                .orElseGet(() ->
+                        IntStream.rangeClosed(1, source.servers().orElseThrow()).boxed())
+                .toList();
+    }
 
-private void order(Tree prepared, List<MemberReport> reports) throws IOException {
-String order = JSON.std.asString(Map.of("format", 1, "ensemble", prepared.requiredText("ensemble"), "epoch", prepared.number("epoch").orElseThrow(), "source", source.id(), "voters", voters(reports)));
-reports.stream().filter(member -> member.id() != source.id()).forEach(member -> members.tell(member, RESTORE, order));
-HttpGet.Answer answer = members.post(source, RESTORE, order);
-if (answer.status() == 0) { // it may have restarted before its answer was sent
-out.printf("%s did not confirm its order; if it does not restart, run the command again.%n", source.name());
-} else { BackupMembers.accepted(source, answer); } }
+    private void order(Tree prepared, List<MemberReport> reports) throws IOException {
+        String order = JSON.std.asString(Map.of(
+                "format",
+                1,
+                "ensemble",
+                prepared.requiredText("ensemble"),
+                "epoch",
+                prepared.number("epoch").orElseThrow(),
+                "source",
+                source.id(),
+                "voters",
+                voters(reports)));
+        reports.stream()
+                .filter(member -> member.id() != source.id())
+                .forEach(member -> members.tell(member, RESTORE, order));
+        HttpGet.Answer answer = members.post(source, RESTORE, order);
+        if (answer.status() == 0) { // it may have restarted before its answer was sent
+            out.printf("%s did not confirm its order; if it does not restart, run the command again.%n", source.name());
+        } else {
+            BackupMembers.accepted(source, answer);
+        }
+    }
 
-private void await(Optional<String> ensemble, List<MemberReport> ordered, Duration timeout) throws InterruptedException {
-Set<String> waiting = ordered.stream().map(MemberReport::name).collect(Collectors.toCollection(TreeSet::new));
-boolean isWhole = waiting.containsAll(members.client().pods());
-boolean done = BackupMembers.await(timeout, () -> {
-for (MemberReport member : members.reports()) {
-if (member.ready() && member.ensemble().equals(ensemble) && (!isWhole || knowsAllVoters(member)) && waiting.remove(member.name())) { out.printf("%s serves the restored data%n", member.name()); } }
-return waiting.isEmpty(); });
-if (!done) { throw new CommandFailure(ExitCode.TOO_LATE, "waited %d s for %s; the members continue, and `status` shows what they wait for".formatted(timeout.toSeconds(), String.join(", ", waiting))); }
-out.println(isWhole ? "Restored." : "Restored. Start the members that are down: they then get the restored data."); }
+    private void await(Optional<String> ensemble, List<MemberReport> ordered, Duration timeout)
+            throws InterruptedException {
+        Set<String> waiting = ordered.stream().map(MemberReport::name).collect(Collectors.toCollection(TreeSet::new));
+        boolean isWhole = waiting.containsAll(members.client().pods());
+        boolean done = BackupMembers.await(timeout, () -> {
+            for (MemberReport member : members.reports()) {
+                if (member.ready()
+                        && member.ensemble().equals(ensemble)
+                        && (!isWhole || knowsAllVoters(member))
+                        && waiting.remove(member.name())) {
+                    out.printf("%s serves the restored data%n", member.name());
+                }
+            }
+            return waiting.isEmpty();
+        });
+        if (!done) {
+            throw new CommandFailure(
+                    ExitCode.TOO_LATE,
+                    "waited %d s for %s; the members continue, and `status` shows what they wait for"
+                            .formatted(timeout.toSeconds(), String.join(", ", waiting)));
+        }
+        out.println(
+                isWhole ? "Restored." : "Restored. Start the members that are down: they then get the restored data.");
+    }
 
-private static boolean knowsAllVoters(MemberReport member) { return member.config().map(config -> config.voters().size()).equals(member.servers()); }
+    private static boolean knowsAllVoters(MemberReport member) {
+        return member.config().map(config -> config.voters().size()).equals(member.servers());
+    }
 }

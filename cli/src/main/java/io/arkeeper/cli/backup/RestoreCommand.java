@@ -1,68 +1,150 @@
 package io.arkeeper.cli.backup;
 
-import java.io.PrintWriter;
-import java.io.IOException;
-import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.cli.access.MemberClient;
+import io.arkeeper.cli.access.MemberClients;
+import io.arkeeper.cli.command.CliContext;
+import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.ReleaseCommand;
+import io.arkeeper.cli.command.TargetKind;
+import io.arkeeper.cli.command.TargetOptions;
+import io.arkeeper.cli.local.Plural;
+import io.arkeeper.cli.terminal.Confirmation;
+import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.backup.MomentParser;
+import io.arkeeper.core.report.FieldWriter;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import io.arkeeper.core.backup.MomentParser;
-import picocli.CommandLine.Command;
-import io.arkeeper.cli.command.CliContext;
-import io.arkeeper.cli.local.Plural;
-import picocli.CommandLine.Mixin;
-import io.arkeeper.cli.command.TargetKind;
-import picocli.CommandLine.Option;
 import java.time.ZoneId;
 import java.util.Optional;
-import io.arkeeper.cli.access.MemberClient;
-import io.arkeeper.cli.command.ExitCode;
-import io.arkeeper.cli.command.TargetOptions;
-import io.arkeeper.cli.terminal.Confirmation;
-import io.arkeeper.cli.command.CommandFailure;
-import io.arkeeper.cli.access.MemberClients;
-import io.arkeeper.core.report.FieldWriter;
-@Command(name = "restore", description = {"Restore any moment of a backup: all data, or one path.", "", "Replays the backup first, shows the result, and asks. Without --path all members restart, all sessions end, and the present data is moved aside. Once that has begun, the members finish it without this command.", "", TargetKind.RULE}, mixinStandardHelpOptions = true, exitCodeListHeading = "%nExit codes:%n", exitCodeList = {"0:restored", "1:a bug of Arkeeper's", "2:the backup lacks the moment or the path, it was not confirmed, or options or a kubeconfig cannot be used", "4:too few voters answer", "5:not running, or not installed", "8:the program that reads backups could not run in the pod, or was killed", "10:the members did not serve in time", "11:the backup is damaged", "14:the cluster cannot be reached, or fails", "15:the cluster denies it: credentials, or a right that is named", "18:the backup's target or key cannot be used, or changes of --path were refused"})
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "restore",
+        description = {
+            "Restore any moment of a backup: all data, or one path.",
+            "",
+            "Replays the backup first, shows the result, and asks. Without --path all members restart, all sessions end, and the present data is moved aside. Once that has begun, the members finish it without this command.",
+            "",
+            TargetKind.RULE
+        },
+        mixinStandardHelpOptions = true,
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:restored",
+            "1:a bug of Arkeeper's",
+            "2:the backup lacks the moment or the path, it was not confirmed, or options or a kubeconfig cannot be used",
+            "4:too few voters answer",
+            "5:not running, or not installed",
+            "8:the program that reads backups could not run in the pod, or was killed",
+            "10:the members did not serve in time",
+            "11:the backup is damaged",
+            "14:the cluster cannot be reached, or fails",
+            "15:the cluster denies it: credentials, or a right that is named",
+            "18:the backup's target or key cannot be used, or changes of --path were refused"
+        })
 public final class RestoreCommand extends ReleaseCommand {
-@Option(names = "--at", paramLabel = "TIME|ZXID", defaultValue = "latest", description = "The moment, such as '10 minutes ago', '2026-03-01 14:30' in this machine's time zone, 2026-03-01T06:30:00Z or 0x20000004f (default: ${DEFAULT-VALUE}).") String at;
+    @Option(
+            names = "--at",
+            paramLabel = "TIME|ZXID",
+            defaultValue = "latest",
+            description =
+                    "The moment, such as '10 minutes ago', '2026-03-01 14:30' in this machine's time zone, 2026-03-01T06:30:00Z or 0x20000004f (default: ${DEFAULT-VALUE}).")
+    String at;
 
-@Option(names = "--path", paramLabel = "PATH", description = "Restore only this znode and those below it, while the ensemble serves.") Optional<String> path = Optional.empty();
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description = "Restore only this znode and those below it, while the ensemble serves.")
+    Optional<String> path = Optional.empty();
 
-@Option(names = "--dry-run", description = "Replay and show the result, but change nothing.") boolean dryRun;
+    @Option(names = "--dry-run", description = "Replay and show the result, but change nothing.")
+    boolean dryRun;
 
-@Option(names = {"-y", "--yes"}, description = "Do not ask.") boolean yes;
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask.")
+    boolean yes;
 
-@Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "600", description = "How long to wait for the members (default: ${DEFAULT-VALUE}).") int timeoutSeconds;
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "600",
+            description = "How long to wait for the members (default: ${DEFAULT-VALUE}).")
+    int timeoutSeconds;
 
-@Mixin SourceOptions source = new SourceOptions();
+    @Mixin
+    SourceOptions source = new SourceOptions();
 
-@Mixin TargetOptions where = new TargetOptions();
+    @Mixin
+    TargetOptions where = new TargetOptions();
 
+    public RestoreCommand(CliContext cli) {
+        super(cli);
+    }
 
-public RestoreCommand(CliContext cli) { super(cli); }
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        FieldWriter request = source.request(path.isPresent() ? "path" : "prepare")
+                .put(
+                        "at",
+                        new MomentParser(Instant.now(), ZoneId.systemDefault())
+                                .parse(at)
+                                .toString())
+                .putIfKnown("path", path.map(RestoreCommand::znode))
+                .put("dryRun", dryRun);
+        try (MemberClient client = MemberClients.open(cli, name, where)) {
+            BackupMembers members = new BackupMembers(client);
+            if (!members.awaitArchived()) {
+                out().println("The present data of this ensemble may not be in a backup.");
+            }
+            ProgramRun program = new ProgramRun(members, out());
+            if (path.isPresent()) {
+                restorePath(program, request.put("user", client.user()));
+            } else if (dryRun) {
+                new FullRestore(program).rehearse(request);
+            } else {
+                new FullRestore(program).run(request, this::confirm, Duration.ofSeconds(timeoutSeconds));
+            }
+            return ExitCode.OK;
+        }
+    }
 
-@Override public Integer call() throws IOException, InterruptedException {
-FieldWriter request = source.request(path.isPresent() ? "path" : "prepare").put("at", new MomentParser(Instant.now(), ZoneId.systemDefault()).parse(at).toString()).putIfKnown("path", path.map(RestoreCommand::znode)).put("dryRun", dryRun);
-try (MemberClient client = MemberClients.open(cli, name, where)) {
-BackupMembers members = new BackupMembers(client);
-if (!members.awaitArchived()) { out().println("The present data of this ensemble may not be in a backup."); }
-ProgramRun program = new ProgramRun(members, out());
-if (path.isPresent()) { restorePath(program, request.put("user", client.user())); }
-else if (dryRun) { new FullRestore(program).rehearse(request); }
-else { new FullRestore(program).run(request, this::confirm, Duration.ofSeconds(timeoutSeconds)); }
-return ExitCode.OK; } }
+    private static String znode(String typed) {
+        String znode = typed.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
+        if (!znode.startsWith("/") || (znode + "/").startsWith("/zookeeper/")) {
+            throw new InvalidSetting(
+                    "--path", "'" + typed + "'", "an absolute path outside /zookeeper", "write it like /solr");
+        }
+        return znode;
+    }
 
-private static String znode(String typed) {
-String znode = typed.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
-if (!znode.startsWith("/") || (znode + "/").startsWith("/zookeeper/")) { throw new InvalidSetting("--path", "'" + typed + "'", "an absolute path outside /zookeeper", "write it like /solr"); }
-return znode; }
+    private void restorePath(ProgramRun program, FieldWriter request) throws IOException {
+        if (!program.reader().ready()) {
+            throw new CommandFailure(
+                    ExitCode.NO_QUORUM,
+                    "no member serves, and --path writes like a client; fix that first, or restore without --path");
+        }
+        int changes = program.run(request.toMap(), this::confirm).number("changes", 0);
+        out().println(
+                        changes == 0
+                                ? "There is no difference."
+                                : "%s %s.".formatted(dryRun ? "Would make" : "Made", Plural.of(changes, "change")));
+    }
 
-private void restorePath(ProgramRun program, FieldWriter request) throws IOException {
-if (!program.reader().ready()) { throw new CommandFailure(ExitCode.NO_QUORUM, "no member serves, and --path writes like a client; fix that first, or restore without --path"); }
-int changes = program.run(request.toMap(), this::confirm).number("changes", 0);
-out().println(changes == 0 ? "There is no difference." : "%s %s.".formatted(dryRun ? "Would make" : "Made", Plural.of(changes, "change"))); }
+    private void confirm(String consequence) {
+        if (yes) {
+            out().println(consequence);
+        } else {
+            new Confirmation(out(), cli.input()).require(consequence);
+        }
+    }
 
-private void confirm(String consequence) { if (yes) { out().println(consequence); } else { new Confirmation(out(), cli.input()).require(consequence); } }
-
-private PrintWriter out() { return spec.commandLine().getOut(); }
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
 }

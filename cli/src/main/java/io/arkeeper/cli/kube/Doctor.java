@@ -54,7 +54,8 @@ public final class Doctor {
             doctor.owners();
             doctor.clocks();
             doctor.certificates();
-            doctor.users(); doctor.backup();
+            doctor.users();
+            doctor.backup();
         }
         doctor.edits();
         doctor.claims();
@@ -89,10 +90,15 @@ public final class Doctor {
     }
 
     private void backup() {
-snapshot.health().leader().flatMap(MemberReport::backup).stream().flatMap(backup -> backup.warnings().stream())
-.forEach(warning -> found(warning, "correct it as the message says, then run `backup verify`; the backup catches up by itself, and clients are not affected")); }
+        snapshot.health().leader().flatMap(MemberReport::backup).stream()
+                .flatMap(backup -> backup.warnings().stream())
+                .forEach(
+                        warning -> found(
+                                warning,
+                                "correct it as the message says, then run `backup verify`; the backup catches up by itself, and clients are not affected"));
+    }
 
-private void release() {
+    private void release() {
         snapshot.release().ifPresent(release -> release.trouble()
                 .ifPresent(trouble -> found("The release has a problem. " + trouble, advice(release))));
     }

@@ -110,7 +110,7 @@ final class PodAdvice {
                                 + " syncs it from the leader; if not, bring the volumes of the other one back")
                         .formatted(pod, snapshot.name());
             case RESTORING -> "start the members that are down; they finish the restore without the command";
-case MIXED_ENSEMBLES ->
+            case MIXED_ENSEMBLES ->
                 "decide which ensemble is the right one, and bring back its members; `arkeeper recover %s` shows what each"
                                 .formatted(snapshot.name())
                         + " volume holds, and asks before it changes anything";

@@ -1,6 +1,5 @@
 package io.arkeeper.cli.release;
 
-import io.arkeeper.cli.kube.preflight.BackupCheck;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ClusterOptions;
@@ -12,6 +11,7 @@ import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.command.ValuesOptions;
 import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.preflight.AuthSecretsCheck;
+import io.arkeeper.cli.kube.preflight.BackupCheck;
 import io.arkeeper.cli.kube.preflight.Check;
 import io.arkeeper.cli.kube.preflight.FactsReader;
 import io.arkeeper.cli.kube.preflight.ImageLook;
@@ -122,6 +122,7 @@ public final class PreflightCommand extends ReleaseCommand {
                 TlsSecretCheck.of(manifest, needs, connection.cluster(), connection.namespace(), Instant.now());
         List<Check> secrets = new ArrayList<>(tls.stream().toList());
         secrets.addAll(AuthSecretsCheck.of(manifest, connection.cluster(), connection.namespace()));
-        secrets.addAll(new BackupCheck(connection.cluster(), connection.namespace()).of(manifest)); return secrets;
+        secrets.addAll(new BackupCheck(connection.cluster(), connection.namespace()).of(manifest));
+        return secrets;
     }
 }

@@ -94,7 +94,8 @@ public final class ClusterStatus {
         edited().ifPresent(remarks::add);
         snapshot.refusedUpgrade().ifPresent(refused -> remarks.add(refused + "; run `doctor` to see what to do."));
         MembershipRemarks.of(snapshot.change()).forEach(remarks::add);
-        remarks.addAll(TlsRemarks.of(members)); remarks.addAll(BackupRemarks.of(health));
+        remarks.addAll(TlsRemarks.of(members));
+        remarks.addAll(BackupRemarks.of(health));
         snapshot.clocksApart().ifPresent(apart -> remarks.add(apart + "; use the same time server on all nodes."));
         return remarks;
     }

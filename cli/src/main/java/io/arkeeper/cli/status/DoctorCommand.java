@@ -66,7 +66,8 @@ public final class DoctorCommand extends ReleaseCommand {
                 case json ->
                     out.println(JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(map(status, findings)));
                 case table -> {
-                    out.println(status.sentence()); BackupRemarks.age(snapshot.health()).ifPresent(out::println);
+                    out.println(status.sentence());
+                    BackupRemarks.age(snapshot.health()).ifPresent(out::println);
                     findings.forEach(finding -> out.printf("%n%s%n  → %s%n", finding.sentence(), finding.advice()));
                     if (findings.isEmpty() && snapshot.isInstalled()) {
                         out.println("No problem was found.");

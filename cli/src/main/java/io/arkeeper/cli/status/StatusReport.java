@@ -1,10 +1,10 @@
 package io.arkeeper.cli.status;
 
-import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.terminal.TextTable;
+import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.report.MemberReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,12 @@ record StatusReport(
                 .put("sentence", sentence)
                 .put("exitCode", exitCode())
                 .putAll(quorum.map(QuorumStatus::asMap).orElse(Map.of()))
-                .putAll(releaseFields).putIfKnown("backup", quorum.flatMap(known -> known.health().leader()).flatMap(MemberReport::backup).map(BackupReport::toMap))
+                .putAll(releaseFields)
+                .putIfKnown(
+                        "backup",
+                        quorum.flatMap(known -> known.health().leader())
+                                .flatMap(MemberReport::backup)
+                                .map(BackupReport::toMap))
                 .put("members", members.stream().map(MemberRow::asMap).toList())
                 .toMap();
     }

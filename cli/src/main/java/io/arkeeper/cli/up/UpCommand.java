@@ -70,7 +70,8 @@ public final class UpCommand extends ReleaseCommand {
     @Mixin
     UsersOption users = new UsersOption();
 
-@Mixin BackupOptions backup = new BackupOptions();
+    @Mixin
+    BackupOptions backup = new BackupOptions();
 
     @Option(
             names = {"-d", "--detach"},

@@ -1,7 +1,5 @@
 package io.arkeeper.cli.up;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.ClientCredentials;
@@ -14,12 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /**
@@ -52,7 +48,8 @@ final class UsersOption {
      */
     String manifest() {
         return file.map(UsersOption::read)
-                .map(users -> new LocalSecret(ClientCredentials.USERS, users).manifest()).orElse("");
+                .map(users -> new LocalSecret(ClientCredentials.USERS, users).manifest())
+                .orElse("");
     }
 
     private static Map<String, String> read(Path file) {

@@ -1,11 +1,11 @@
 package io.arkeeper.cli.repair;
 
-import io.arkeeper.cli.kube.PodProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.status.LocalMembers;
 import io.arkeeper.core.recovery.DiskReport.Empty;
@@ -92,11 +92,17 @@ final class RecoveryTest {
             return new HttpGet.Answer(202, "done");
         }
 
-        @Override public PodProcess java(String pod, List<String> arguments) { throw new AssertionError("a recovery starts no program"); }
+        @Override
+        public PodProcess java(String pod, List<String> arguments) {
+            throw new AssertionError("a recovery starts no program");
+        }
 
-@Override public String user() { return "test"; }
+        @Override
+        public String user() {
+            return "test";
+        }
 
-@Override
+        @Override
         public String options() {
             return "";
         }

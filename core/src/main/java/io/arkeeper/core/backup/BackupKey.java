@@ -5,7 +5,9 @@ public final class BackupKey {
 
     private BackupKey() {}
 
-    public static boolean isUsable(String key) { return key.matches("\\p{Print}{32,1024}"); }
+    public static boolean isUsable(String key) {
+        return key.matches("\\p{Print}{32,1024}");
+    }
 
     /** @param where the place of the key that is not usable */
     public static String refusal(String where) {

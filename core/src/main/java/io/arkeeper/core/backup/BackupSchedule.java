@@ -3,6 +3,7 @@ package io.arkeeper.core.backup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+
 /**
  * Decides when the leader takes a snapshot and verifies the backup.
  *
@@ -23,10 +24,15 @@ public record BackupSchedule(Duration snapshotEvery, Duration verifyEvery) {
         Instant taken = newest.end().time();
         return !taken.plus(snapshotEvery).isAfter(now)
                 || logBytes > Math.max(SHORT_LOG, newest.parts() * LOG_PER_PART)
-                || last.filter(verification -> !verification.passed() && verification.at().isAfter(taken)).isPresent();
+                || last.filter(verification ->
+                                !verification.passed() && verification.at().isAfter(taken))
+                        .isPresent();
     }
 
     public boolean needsVerification(Optional<Verification> last, Instant now) {
-        return !verifyEvery.isZero() && last.filter(verification -> verification.passed() && verification.at().plus(verifyEvery).isAfter(now)).isEmpty();
+        return !verifyEvery.isZero()
+                && last.filter(verification -> verification.passed()
+                                && verification.at().plus(verifyEvery).isAfter(now))
+                        .isEmpty();
     }
 }

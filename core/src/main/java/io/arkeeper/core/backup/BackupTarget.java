@@ -5,29 +5,38 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /** Where a backup is. Names are taken as they are written, without percent-decoding, like the AWS CLI takes them. */
 public sealed interface BackupTarget {
 
     /** @param path absolute */
     record Folder(String path) implements BackupTarget {
         @Override
-        public String toString() { return "file://" + path; }
+        public String toString() {
+            return "file://" + path;
+        }
     }
 
     /** @param prefix empty, or ends with a slash */
     record Bucket(String name, String prefix) implements BackupTarget {
-/** The entries that the Secret must have. */
-public static final List<String> CREDENTIALS = List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY");
+        /** The entries that the Secret must have. */
+        public static final List<String> CREDENTIALS = List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY");
 
         @Override
-        public String toString() { return "s3://" + name + "/" + prefix; }
+        public String toString() {
+            return "s3://" + name + "/" + prefix;
+        }
     }
 
     /** @param setting the name under which the user gave the text */
     static BackupTarget parse(String setting, String text) {
-        Matcher url = Pattern.compile("(?:file://|s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9]))(/\\P{Cntrl}*)?").matcher(text.strip());
+        Matcher url = Pattern.compile("(?:file://|s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9]))(/\\P{Cntrl}*)?")
+                .matcher(text.strip());
         if (url.matches()) {
-            List<String> steps = Stream.ofNullable(url.group(2)).flatMap(path -> Stream.of(path.split("/"))).filter(step -> !step.isEmpty()).toList();
+            List<String> steps = Stream.ofNullable(url.group(2))
+                    .flatMap(path -> Stream.of(path.split("/")))
+                    .filter(step -> !step.isEmpty())
+                    .toList();
             boolean plain = !steps.contains(".") && !steps.contains("..");
             if (plain && url.group(1) != null) {
                 return new Bucket(url.group(1), steps.isEmpty() ? "" : String.join("/", steps) + "/");
@@ -36,7 +45,10 @@ public static final List<String> CREDENTIALS = List.of("AWS_ACCESS_KEY_ID", "AWS
                 return new Folder("/" + String.join("/", steps));
             }
         }
-        throw new InvalidSetting(setting, "'" + text + "'", "file:///FOLDER or s3://BUCKET/PREFIX",
+        throw new InvalidSetting(
+                setting,
+                "'" + text + "'",
+                "file:///FOLDER or s3://BUCKET/PREFIX",
                 "write a folder with three slashes and without '..', and a bucket in lower case");
     }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.core.backup;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
  * An archived part of the transaction log. Pieces of two leaders may overlap, and then hold the same transactions.
  *
@@ -15,9 +16,13 @@ public record LogPiece(long folder, long after, Position last) {
 
     /** Empty for the name of anything else. */
     public static Optional<LogPiece> parse(String name) {
-        return Optional.of(NAME.matcher(name)).filter(Matcher::matches).map(parts ->
-                new LogPiece(Long.parseLong(parts.group(1), 16), Long.parseLong(parts.group(2), 16), Position.of(parts, 3)));
+        return Optional.of(NAME.matcher(name))
+                .filter(Matcher::matches)
+                .map(parts -> new LogPiece(
+                        Long.parseLong(parts.group(1), 16), Long.parseLong(parts.group(2), 16), Position.of(parts, 3)));
     }
 
-    public String name() { return "%016x/%016x-%s".formatted(folder, after, last.name()); }
+    public String name() {
+        return "%016x/%016x-%s".formatted(folder, after, last.name());
+    }
 }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
  * Reads a moment as people type it. What could mean two moments is refused.
  *
@@ -25,12 +26,14 @@ public record MomentParser(Instant now, ZoneId zone) {
 
     private static final int LONGEST = 100;
     private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(1);
-    private static final String AMOUNT = "(\\d{1,6}) ?(seconds?|secs?|s|minutes?|mins?|m|hours?|hrs?|h|days?|d|weeks?|w) ?";
+    private static final String AMOUNT =
+            "(\\d{1,6}) ?(seconds?|secs?|s|minutes?|mins?|m|hours?|hrs?|h|days?|d|weeks?|w) ?";
     private static final Pattern AGO = Pattern.compile("-?(?:" + AMOUNT + ")+(?:ago)?");
     private static final Pattern CALENDAR = Pattern.compile(
             "(?:(?<year>\\d{4})[-/.年](?<month>\\d\\d?)[-/.月](?<day>\\d\\d?)日?|(?<word>today|yesterday))?[T ]?"
                     + "(?:(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?"
-                    + " ?(?<zone>Z|UTC|GMT|(?:UTC|GMT)?[-+][\\d:]+|[a-z]+/[-\\w/+]+)?)?", Pattern.CASE_INSENSITIVE);
+                    + " ?(?<zone>Z|UTC|GMT|(?:UTC|GMT)?[-+][\\d:]+|[a-z]+/[-\\w/+]+)?)?",
+            Pattern.CASE_INSENSITIVE);
 
     /** @throws InvalidSetting where the text is no moment, or a future one */
     public Moment parse(String typed) {
@@ -47,15 +50,23 @@ public record MomentParser(Instant now, ZoneId zone) {
         }
         Instant time = AGO.matcher(lower).matches() ? ago(lower) : calendar(text);
         if (time.isAfter(now.plus(CLOCKS_DIFFER))) {
-            throw new InvalidSetting("--at", "'%s', which is %s".formatted(text, time), "a time in the past", "check the day and the time zone");
+            throw new InvalidSetting(
+                    "--at",
+                    "'%s', which is %s".formatted(text, time),
+                    "a time in the past",
+                    "check the day and the time zone");
         }
         return new Moment.AtTime(time);
     }
 
     private Instant ago(String text) {
-        return now.minus(Pattern.compile(AMOUNT).matcher(text).results()
-                .map(amount -> unit(amount.group(2)).getDuration().multipliedBy(Long.parseLong(amount.group(1))))
-                .reduce(Duration.ZERO, Duration::plus)).truncatedTo(ChronoUnit.MILLIS);
+        return now.minus(Pattern.compile(AMOUNT)
+                        .matcher(text)
+                        .results()
+                        .map(amount ->
+                                unit(amount.group(2)).getDuration().multipliedBy(Long.parseLong(amount.group(1))))
+                        .reduce(Duration.ZERO, Duration::plus))
+                .truncatedTo(ChronoUnit.MILLIS);
     }
 
     private static ChronoUnit unit(String word) {
@@ -75,16 +86,20 @@ public record MomentParser(Instant now, ZoneId zone) {
         }
         try {
             ZoneId meant = Optional.ofNullable(parts.group("zone"))
-                    .map(name -> ZoneId.of(name.contains("/") ? name : name.toUpperCase(Locale.ROOT))).orElse(zone);
-            LocalDateTime local = day(parts, meant).atTime(number(parts, "hour"), number(parts, "minute"), number(parts, "second"), nanos(parts));
+                    .map(name -> ZoneId.of(name.contains("/") ? name : name.toUpperCase(Locale.ROOT)))
+                    .orElse(zone);
+            LocalDateTime local = day(parts, meant)
+                    .atTime(number(parts, "hour"), number(parts, "minute"), number(parts, "second"), nanos(parts));
             List<ZoneOffset> offsets = meant.getRules().getValidOffsets(local);
             if (offsets.size() != 1) {
-                throw new InvalidSetting("--at is '%s', but the clocks of %s were changed in that hour; add the offset, such as %s"
-                        .formatted(text, meant, meant.getRules().getOffset(local)));
+                throw new InvalidSetting(
+                        "--at is '%s', but the clocks of %s were changed in that hour; add the offset, such as %s"
+                                .formatted(text, meant, meant.getRules().getOffset(local)));
             }
             return local.toInstant(offsets.getFirst());
         } catch (DateTimeException e) {
-            throw new InvalidSetting("--at is '%s', which does not exist (%s); correct it".formatted(text, e.getMessage()));
+            throw new InvalidSetting(
+                    "--at is '%s', which does not exist (%s); correct it".formatted(text, e.getMessage()));
         }
     }
 
@@ -99,11 +114,15 @@ public record MomentParser(Instant now, ZoneId zone) {
     }
 
     private static int nanos(Matcher parts) {
-        return Integer.parseInt((Objects.requireNonNullElse(parts.group("fraction"), "") + "0".repeat(9)).substring(0, 9));
+        return Integer.parseInt(
+                (Objects.requireNonNullElse(parts.group("fraction"), "") + "0".repeat(9)).substring(0, 9));
     }
 
     private static InvalidSetting unknown(String text) {
-        return new InvalidSetting("--at", "'" + text.substring(0, Math.min(LONGEST, text.length())) + "'", "a time or a zxid",
+        return new InvalidSetting(
+                "--at",
+                "'" + text.substring(0, Math.min(LONGEST, text.length())) + "'",
+                "a time or a zxid",
                 "write it like '2026-03-01 14:30', '2026-03-01T14:30:00+08:00', 'yesterday 14:30', '10 minutes ago' or 0x20000004f");
     }
 }

@@ -4,6 +4,7 @@ import io.arkeeper.core.database.Zxid;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
+
 /** A transaction, and a time at which it was the newest. */
 public record Position(long zxid, Instant time) {
 
@@ -11,11 +12,16 @@ public record Position(long zxid, Instant time) {
     static final String NAME = "([0-7][0-9a-f]{15})-(\\d{1,15})";
 
     static Position of(Matcher name, int group) {
-        return new Position(Long.parseLong(name.group(group), 16), Instant.ofEpochMilli(Long.parseLong(name.group(group + 1))));
+        return new Position(
+                Long.parseLong(name.group(group), 16), Instant.ofEpochMilli(Long.parseLong(name.group(group + 1))));
     }
 
-    String name() { return HexFormat.of().toHexDigits(zxid) + "-" + time.toEpochMilli(); }
+    String name() {
+        return HexFormat.of().toHexDigits(zxid) + "-" + time.toEpochMilli();
+    }
 
     @Override
-    public String toString() { return "%s (%s)".formatted(time, Zxid.text(zxid)); }
+    public String toString() {
+        return "%s (%s)".formatted(time, Zxid.text(zxid));
+    }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.core.backup;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /**
  * A line between the command and the program that reads backups. The program needs ZooKeeper's classes, and the
  * members' credentials and volume, so it runs in a pod. The command sends a {@link Kind#REQUEST}; then the program speaks.
@@ -12,9 +13,9 @@ public record ProgramLine(Kind kind, String text) {
     private static final String MAIN = "io.arkeeper.member.backup.program.BackupProgram";
 
     /** Flags in these variables are meant for the member; an agent or a JMX port would keep the program from starting. */
-public static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+    public static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
 
-public enum Kind {
+    public enum Kind {
         /** JSON: what to do. */
         REQUEST,
         /** A line for the user. */
@@ -36,15 +37,27 @@ public enum Kind {
 
     /** Empty for other output, such as a warning of the JVM. */
     public static Optional<ProgramLine> parse(String line) {
-        return Stream.of(Kind.values()).filter(kind -> line.startsWith(kind + " ")).findFirst()
+        return Stream.of(Kind.values())
+                .filter(kind -> line.startsWith(kind + " "))
+                .findFirst()
                 .map(kind -> new ProgramLine(kind, line.substring(kind.name().length() + 1)));
     }
 
     /** With its line end. */
-    public String line() { return kind + " " + text.replace('\n', ' ').replace('\r', ' ') + "\n"; }
+    public String line() {
+        return kind + " " + text.replace('\n', ' ').replace('\r', ' ') + "\n";
+    }
 
     /** The JVM's flags after those of the distribution, and the main class. */
     public static List<String> arguments(long heapBytes) {
-        return List.of("-XX:-UseG1GC", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=4", "-XX:-ExitOnOutOfMemoryError", "-Xms96m", "-Xmn48m", "-Xmx" + (heapBytes >> 20) + "m", MAIN);
+        return List.of(
+                "-XX:-UseG1GC",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=4",
+                "-XX:-ExitOnOutOfMemoryError",
+                "-Xms96m",
+                "-Xmn48m",
+                "-Xmx" + (heapBytes >> 20) + "m",
+                MAIN);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 /**
  * Decides when the members of a restored ensemble start.
  *
@@ -20,26 +21,36 @@ public final class RestoreStart {
     private RestoreStart() {}
 
     /** Whether these voters could elect a leader among themselves. */
-    public static boolean areMajority(int some, int voters) { return some > voters / 2; }
+    public static boolean areMajority(int some, int voters) {
+        return some > voters / 2;
+    }
 
     /** @param voters of the ensemble that is replaced */
     public static Verdict ofRestored(MemberIdentity self, Set<MemberId> voters, Map<MemberId, PeerStatement> peers) {
-        List<String> withOldData = voters.stream().sorted()
+        List<String> withOldData = voters.stream()
+                .sorted()
                 .filter(id -> !id.equals(self.id()))
-                .filter(id -> !(peers.get(id) instanceof PeerStatement.Answered answer) || answer.content().isDatabase())
-                .map(self::podName).toList();
-        return areMajority(withOldData.size(), voters.size()) || peers.values().stream().anyMatch(PeerStatement::serves)
-                ? Verdict.no("holds restored data, and waits until %s have moved the old data aside; start them if they are down".formatted(String.join(", ", withOldData)))
+                .filter(id -> !(peers.get(id) instanceof PeerStatement.Answered answer)
+                        || answer.content().isDatabase())
+                .map(self::podName)
+                .toList();
+        return areMajority(withOldData.size(), voters.size())
+                        || peers.values().stream().anyMatch(PeerStatement::serves)
+                ? Verdict.no(
+                        "holds restored data, and waits until %s have moved the old data aside; start them if they are down"
+                                .formatted(String.join(", ", withOldData)))
                 : Verdict.yes("the old data have no quorum any more");
     }
 
     public static Verdict ofOther(EnsembleId restored, Map<MemberId, PeerStatement> peers) {
         return peers.values().stream().anyMatch(peer -> peer.serves() && belongsTo(restored, peer))
                 ? Verdict.yes("the restored ensemble serves")
-                : Verdict.no("waits until the member with the restored data serves; if its volume is lost, run 'arkeeper restore' again");
+                : Verdict.no(
+                        "waits until the member with the restored data serves; if its volume is lost, run 'arkeeper restore' again");
     }
 
     public static boolean belongsTo(EnsembleId ensemble, PeerStatement peer) {
-        return peer instanceof PeerStatement.Answered answer && answer.ensemble().equals(Optional.of(ensemble));
+        return peer instanceof PeerStatement.Answered answer
+                && answer.ensemble().equals(Optional.of(ensemble));
     }
 }

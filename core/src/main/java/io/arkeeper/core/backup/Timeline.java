@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+
 /**
  * One history of transactions with its snapshots. A leader begins a new timeline whenever its log does not continue the
  * newest: after a restore, after a recovery that lost transactions, or when logs were purged before they were archived.
@@ -16,8 +17,12 @@ public record Timeline(TimelineId id, List<ArchivedSnapshot> snapshots, List<Log
     public record Range(Position from, Position to) {}
 
     public Timeline {
-        snapshots = snapshots.stream().sorted(Comparator.comparingLong(ArchivedSnapshot::start)).toList();
-        pieces = pieces.stream().sorted(Comparator.comparingLong(LogPiece::after)).toList();
+        snapshots = snapshots.stream()
+                .sorted(Comparator.comparingLong(ArchivedSnapshot::start))
+                .toList();
+        pieces = pieces.stream()
+                .sorted(Comparator.comparingLong(LogPiece::after))
+                .toList();
     }
 
     /** The pieces to replay on a snapshot, up to the first that is missing. */
@@ -36,7 +41,9 @@ public record Timeline(TimelineId id, List<ArchivedSnapshot> snapshots, List<Log
     /** What a snapshot restores; empty while transactions up to its end are missing. */
     public Optional<Range> range(ArchivedSnapshot snapshot) {
         Position end = snapshot.end();
-        return chain(snapshot).reversed().stream().findFirst().map(LogPiece::last)
+        return chain(snapshot).reversed().stream()
+                .findFirst()
+                .map(LogPiece::last)
                 .filter(last -> last.zxid() >= end.zxid())
                 .map(last -> new Range(end, last.zxid() == end.zxid() ? end : last));
     }
@@ -44,7 +51,8 @@ public record Timeline(TimelineId id, List<ArchivedSnapshot> snapshots, List<Log
     /** One range, unless pieces are missing. */
     public List<Range> ranges() {
         Map<Long, Range> byEnd = new TreeMap<>();
-        snapshots.forEach(snapshot -> range(snapshot).ifPresent(range -> byEnd.putIfAbsent(range.to().zxid(), range)));
+        snapshots.forEach(snapshot ->
+                range(snapshot).ifPresent(range -> byEnd.putIfAbsent(range.to().zxid(), range)));
         return List.copyOf(byEnd.values());
     }
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /** The outcome of a replay of the newest snapshot and the transactions after it. */
 public record Verification(Instant at, boolean passed) {
 
@@ -11,9 +12,14 @@ public record Verification(Instant at, boolean passed) {
 
     /** Empty for the name of anything else. */
     public static Optional<Verification> parse(String name) {
-        return Optional.of(NAME.matcher(name)).filter(Matcher::matches).map(parts ->
-                new Verification(Instant.ofEpochMilli(Long.parseLong(parts.group(1))), parts.group(2).equals("passed")));
+        return Optional.of(NAME.matcher(name))
+                .filter(Matcher::matches)
+                .map(parts -> new Verification(
+                        Instant.ofEpochMilli(Long.parseLong(parts.group(1))),
+                        parts.group(2).equals("passed")));
     }
 
-    public String name() { return at.toEpochMilli() + (passed ? "-passed" : "-failed"); }
+    public String name() {
+        return at.toEpochMilli() + (passed ? "-passed" : "-failed");
+    }
 }

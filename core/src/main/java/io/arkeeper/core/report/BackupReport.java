@@ -4,12 +4,11 @@ import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
+
 /**
  * {@code backup} in the leader's {@code /api/v1/member}.
  *
@@ -20,32 +19,53 @@ import java.util.stream.Stream;
  * @param problem why transactions or snapshots are not archived
  * @param verificationProblem why the last verification failed or could not run
  */
-public record BackupReport(String target, Optional<Position> archived, Duration lag, Optional<Instant> snapshotAt,
-        Optional<Instant> verifiedAt, Optional<String> problem, Optional<String> verificationProblem) {
+public record BackupReport(
+        String target,
+        Optional<Position> archived,
+        Duration lag,
+        Optional<Instant> snapshotAt,
+        Optional<Instant> verifiedAt,
+        Optional<String> problem,
+        Optional<String> verificationProblem) {
 
     private static final Duration TOO_LATE = Duration.ofMinutes(1);
 
-    public static BackupReport unknown(String target) { return from(new FieldReader(Map.of("target", target))); }
+    public static BackupReport unknown(String target) {
+        return from(new FieldReader(Map.of("target", target)));
+    }
 
-static BackupReport from(FieldReader fields) {
-return new BackupReport(fields.required("target", FieldReader::text),
-fields.text("archivedZxid").map(zxid -> new Position(fields.parse("archivedZxid", "a zxid", () -> Long.decode(zxid)), fields.required("archivedAt", FieldReader::instant))),
-Duration.ofMillis(fields.number("lagMillis").orElse(0L)), fields.instant("snapshotAt"), fields.instant("verifiedAt"), fields.text("problem"), fields.text("verificationProblem"));
-}
+    static BackupReport from(FieldReader fields) {
+        return new BackupReport(
+                fields.required("target", FieldReader::text),
+                fields.text("archivedZxid")
+                        .map(zxid -> new Position(
+                                fields.parse("archivedZxid", "a zxid", () -> Long.decode(zxid)),
+                                fields.required("archivedAt", FieldReader::instant))),
+                Duration.ofMillis(fields.number("lagMillis").orElse(0L)),
+                fields.instant("snapshotAt"),
+                fields.instant("verifiedAt"),
+                fields.text("problem"),
+                fields.text("verificationProblem"));
+    }
 
-public Map<String, Object> toMap() {
-return new FieldWriter().put("target", target)
-.putIfKnown("archivedZxid", archived.map(newest -> Zxid.text(newest.zxid())))
-.putIfKnown("archivedAt", archived.map(newest -> newest.time().toString()))
-.put("lagMillis", lag.toMillis()).putIfKnown("snapshotAt", snapshotAt.map(Instant::toString)).putIfKnown("verifiedAt", verifiedAt.map(Instant::toString))
-.putIfKnown("problem", problem).putIfKnown("verificationProblem", verificationProblem).toMap();
-}
+    public Map<String, Object> toMap() {
+        return new FieldWriter()
+                .put("target", target)
+                .putIfKnown("archivedZxid", archived.map(newest -> Zxid.text(newest.zxid())))
+                .putIfKnown("archivedAt", archived.map(newest -> newest.time().toString()))
+                .put("lagMillis", lag.toMillis())
+                .putIfKnown("snapshotAt", snapshotAt.map(Instant::toString))
+                .putIfKnown("verifiedAt", verifiedAt.map(Instant::toString))
+                .putIfKnown("problem", problem)
+                .putIfKnown("verificationProblem", verificationProblem)
+                .toMap();
+    }
 
-public boolean hasArchived(long zxid) {
-return archived.filter(newest -> newest.zxid() >= zxid).isPresent();
-}
+    public boolean hasArchived(long zxid) {
+        return archived.filter(newest -> newest.zxid() >= zxid).isPresent();
+    }
 
-/** @param now by the leader's clock */
+    /** @param now by the leader's clock */
     public String sentence(Instant now) {
         return "Backup in %s: newest transaction %s, newest snapshot %s, last verification %s."
                 .formatted(target, ago(archived.map(Position::time), now), ago(snapshotAt, now), ago(verifiedAt, now));
@@ -53,9 +73,15 @@ return archived.filter(newest -> newest.zxid() >= zxid).isPresent();
 
     /** What an operator has to fix. */
     public List<String> warnings() {
-        Optional<String> slow = Optional.of(lag).filter(waited -> waited.compareTo(TOO_LATE) > 0)
+        Optional<String> slow = Optional.of(lag)
+                .filter(waited -> waited.compareTo(TOO_LATE) > 0)
                 .map(waited -> "The backup is %s behind; check the speed of %s".formatted(text(waited), target));
-        return Stream.of(problem.map(why -> "The backup fails: " + why).or(() -> slow), verificationProblem.map(why -> "The backup is not verified: " + why)).flatMap(Optional::stream).map(warning -> warning + ".").toList();
+        return Stream.of(
+                        problem.map(why -> "The backup fails: " + why).or(() -> slow),
+                        verificationProblem.map(why -> "The backup is not verified: " + why))
+                .flatMap(Optional::stream)
+                .map(warning -> warning + ".")
+                .toList();
     }
 
     private static String ago(Optional<Instant> time, Instant now) {

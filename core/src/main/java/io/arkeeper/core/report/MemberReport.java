@@ -52,7 +52,8 @@ public record MemberReport(
         Optional<String> proposal,
         Optional<EnsembleConfig> config,
         VolumeReport disk,
-        Optional<BackupReport> backup, Optional<TlsReport> tls,
+        Optional<BackupReport> backup,
+        Optional<TlsReport> tls,
         AuthReport auth) {
 
     public static final String PATH = "/api/v1/member";
@@ -87,7 +88,8 @@ public record MemberReport(
                 fields.text("proposal"),
                 config(map),
                 VolumeReport.from(fields.object("disk").orElse(FieldReader.EMPTY)),
-                fields.object("backup").map(BackupReport::from), fields.object("tls").map(TlsReport::from),
+                fields.object("backup").map(BackupReport::from),
+                fields.object("tls").map(TlsReport::from),
                 AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)));
     }
 
@@ -123,7 +125,8 @@ public record MemberReport(
                 .putIfKnown("configVersion", configVersion())
                 .putIfKnown("config", config.map(EnsembleConfig::lines))
                 .putIfKnown("peers", config.map(this::peers))
-                .put("disk", disk.toMap()).putIfKnown("backup", backup.map(BackupReport::toMap))
+                .put("disk", disk.toMap())
+                .putIfKnown("backup", backup.map(BackupReport::toMap))
                 .putIfKnown("tls", tls.map(TlsReport::toMap))
                 .put("auth", auth.toMap())
                 .toMap();

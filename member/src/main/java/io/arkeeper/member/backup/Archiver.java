@@ -1,10 +1,9 @@
 package io.arkeeper.member.backup;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.arkeeper.core.EnsembleId;
-import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.TimelineId;
+import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.member.Loop;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Keys;
@@ -17,9 +16,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Runs the backup while this member leads. The log, the upkeep and the verification each have a thread, so that a long
  * snapshot delays no transaction.
@@ -40,11 +41,13 @@ public final class Archiver implements AutoCloseable {
     private final Archive archive;
     private final VerificationProcess verification;
     private final AtomicBoolean snapshotWanted = new AtomicBoolean();
-private final InstantSource clock = InstantSource.system();
+    private final InstantSource clock = InstantSource.system();
     private final RepeatedTask shipping = new RepeatedTask("the backup of transactions", Duration.ofSeconds(2));
     private final RepeatedTask upkeep = new RepeatedTask("the upkeep of the backup", Duration.ofMinutes(1));
     private final RepeatedTask verifying = new RepeatedTask("the verification of the backup", Duration.ofHours(1));
-    private final List<Loop> loops = List.of(new Loop("backup-log", LOOK, this::ship), new Loop("backup-upkeep", LOOK, this::keepUp),
+    private final List<Loop> loops = List.of(
+            new Loop("backup-log", LOOK, this::ship),
+            new Loop("backup-upkeep", LOOK, this::keepUp),
             new Loop("backup-verify", Duration.ofMinutes(1), this::verify));
 
     private volatile Optional<Duty> duty = Optional.empty();
@@ -54,7 +57,8 @@ private final InstantSource clock = InstantSource.system();
      * @param settings with a target
      * @param terms the present term, while this member leads
      */
-    public Archiver(BackupSettings settings, Supplier<Optional<LeaderTerm>> terms, Supplier<EnsembleId> ensemble, LogTail log) {
+    public Archiver(
+            BackupSettings settings, Supplier<Optional<LeaderTerm>> terms, Supplier<EnsembleId> ensemble, LogTail log) {
         this.settings = settings;
         this.terms = terms;
         this.ensemble = ensemble;
@@ -63,7 +67,9 @@ private final InstantSource clock = InstantSource.system();
         this.verification = new VerificationProcess(settings);
     }
 
-    public void start() { loops.forEach(Loop::start); }
+    public void start() {
+        loops.forEach(Loop::start);
+    }
 
     private void ship() throws InterruptedException {
         if (leading().isEmpty()) {
@@ -75,7 +81,8 @@ private final InstantSource clock = InstantSource.system();
             Optional<TimelineFiles> before = shipper.timeline();
             boolean failed = shipping.problem().isPresent();
             shipping.runIfDue(shipper::ship);
-            if (!shipper.timeline().equals(before) || (failed && shipping.problem().isEmpty())) {
+            if (!shipper.timeline().equals(before)
+                    || (failed && shipping.problem().isEmpty())) {
                 upkeep.restartIn(Duration.ZERO);
             }
         }
@@ -109,21 +116,29 @@ private final InstantSource clock = InstantSource.system();
                 now.get().upkeep().run();
                 return;
             }
-            Optional<TimelineId> own = archive.newestTimeline().filter(id -> id.ensemble().equals(ensemble.get()));
-            seenInArchive = own.isEmpty() ? -1 : archive.files(own.get()).head().map(Position::zxid).orElse(-1L);
+            Optional<TimelineId> own =
+                    archive.newestTimeline().filter(id -> id.ensemble().equals(ensemble.get()));
+            seenInArchive = own.isEmpty()
+                    ? -1
+                    : archive.files(own.get()).head().map(Position::zxid).orElse(-1L);
         });
     }
 
     private void verify() throws InterruptedException {
-        Optional<Upkeep> now = leading().map(Duty::upkeep).filter(each -> each.snapshotAt().isPresent());
+        Optional<Upkeep> now =
+                leading().map(Duty::upkeep).filter(each -> each.snapshotAt().isPresent());
         if (now.filter(this::needsVerification).isPresent()) {
             verifying.runIfDue(verification::run);
         }
     }
 
-    private boolean needsVerification(Upkeep state) { return settings.schedule().needsVerification(state.lastVerification(), clock.instant()); }
+    private boolean needsVerification(Upkeep state) {
+        return settings.schedule().needsVerification(state.lastVerification(), clock.instant());
+    }
 
-    private Optional<Duty> leading() { return duty.filter(each -> each.shipper().term().leads()); }
+    private Optional<Duty> leading() {
+        return duty.filter(each -> each.shipper().term().leads());
+    }
 
     /** Archives the committed transactions and reads the verifications without waiting for the schedule. */
     public void refresh() {
@@ -138,23 +153,39 @@ private final InstantSource clock = InstantSource.system();
     }
 
     /** Frees the memory of a scheduled verification. */
-    public void cancelVerification() { verification.cancel(); }
+    public void cancelVerification() {
+        verification.cancel();
+    }
 
     /** The newest transaction that is known to be archived, by any member; -1 for none. */
-    public long archivedZxid() { return leading().flatMap(each -> each.shipper().archived()).map(Position::zxid).orElse(seenInArchive); }
+    public long archivedZxid() {
+        return leading()
+                .flatMap(each -> each.shipper().archived())
+                .map(Position::zxid)
+                .orElse(seenInArchive);
+    }
 
     /** Empty unless this member leads. */
     public Optional<BackupReport> state() {
-        return leading().map(each -> new BackupReport(archive.toString(), each.shipper().archived(), each.shipper().lag(),
-                each.upkeep().snapshotAt(), each.upkeep().verifiedAt(), shipping.problem().or(upkeep::problem), verificationProblem(each.upkeep())))
-// a new leader, before it has taken the backup over
-.or(() -> terms.get().map(_ -> BackupReport.unknown(archive.toString())));
+        return leading()
+                .map(each -> new BackupReport(
+                        archive.toString(),
+                        each.shipper().archived(),
+                        each.shipper().lag(),
+                        each.upkeep().snapshotAt(),
+                        each.upkeep().verifiedAt(),
+                        shipping.problem().or(upkeep::problem),
+                        verificationProblem(each.upkeep())))
+                // a new leader, before it has taken the backup over
+                .or(() -> terms.get().map(_ -> BackupReport.unknown(archive.toString())));
     }
 
     private Optional<String> verificationProblem(Upkeep state) {
-        return verifying.problem().filter(_ -> needsVerification(state))
-                .or(() -> state.lastVerification().filter(last -> !last.passed()).map(last ->
-                        "the verification of %s found damage in the backup; run 'arkeeper backup verify' to check the snapshot that followed".formatted(last.at())));
+        return verifying.problem().filter(_ -> needsVerification(state)).or(() -> state.lastVerification()
+                .filter(last -> !last.passed())
+                .map(last ->
+                        "the verification of %s found damage in the backup; run 'arkeeper backup verify' to check the snapshot that followed"
+                                .formatted(last.at())));
     }
 
     /** Call it after the server has stopped. */
@@ -163,7 +194,11 @@ private final InstantSource clock = InstantSource.system();
         loops.forEach(Loop::close);
         verification.cancel();
         try {
-            if (!Thread.ofPlatform().daemon().name("backup-finish").start(this::finish).join(TO_FINISH)) {
+            if (!Thread.ofPlatform()
+                    .daemon()
+                    .name("backup-finish")
+                    .start(this::finish)
+                    .join(TO_FINISH)) {
                 LOG.warn("stops before its last transactions are in {}; the next leader archives them", archive);
             }
         } catch (InterruptedException e) {

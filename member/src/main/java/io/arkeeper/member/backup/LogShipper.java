@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Copies the committed transactions of one term from the leader's log to the archive. It keeps only its place in the
  * log, so a target that is down costs no memory, and writes never wait for it.
@@ -26,7 +27,8 @@ final class LogShipper {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogShipper.class);
     private static final int PIECES_IN_FOLDER = 1000; // one page of ListObjectsV2
-    private static final Duration TO_REACH_THE_LOG = Duration.ofMinutes(1); // followers can commit before the leader logs
+    private static final Duration TO_REACH_THE_LOG =
+            Duration.ofMinutes(1); // followers can commit before the leader logs
 
     private final LeaderTerm term;
     private final EnsembleId ensemble;
@@ -77,7 +79,9 @@ final class LogShipper {
     /** Whether a committed transaction cannot be read, because the log is damaged. */
     private boolean isStuck(long committed, Instant now) {
         stuckSince = stuckSince.or(() -> Optional.of(now)).filter(_ -> Zxid.counter(committed) > 0);
-        return stuckSince.filter(since -> since.plus(TO_REACH_THE_LOG).isBefore(now)).isPresent();
+        return stuckSince
+                .filter(since -> since.plus(TO_REACH_THE_LOG).isBefore(now))
+                .isPresent();
     }
 
     private void store(LogTail.Cursor next) throws IOException {
@@ -94,7 +98,8 @@ final class LogShipper {
     }
 
     private void resume() throws IOException, InterruptedException {
-        Optional<TimelineFiles> own = newestTimeline().filter(id -> id.ensemble().equals(ensemble)).map(archive::files);
+        Optional<TimelineFiles> own =
+                newestTimeline().filter(id -> id.ensemble().equals(ensemble)).map(archive::files);
         archived = own.isPresent() ? own.get().head() : Optional.empty();
         Optional<LogTail.Cursor> found = archived.isPresent() ? log.find(archived.get()) : Optional.empty();
         if (found.isEmpty()) {
@@ -109,7 +114,9 @@ final class LogShipper {
     private void begin() throws IOException, InterruptedException {
         int number = newestTimeline().map(TimelineId::number).orElse(0) + 1;
         Position start = new Position(term.barrier(), Instant.ofEpochMilli(clock.millis()));
-        archived.ifPresent(last -> LOG.warn("the backup has a gap after {}, because the log does not continue there; a new snapshot closes it", last));
+        archived.ifPresent(last -> LOG.warn(
+                "the backup has a gap after {}, because the log does not continue there; a new snapshot closes it",
+                last));
         use(archive.files(new TimelineId(number, ensemble, start.time())), log.after(start));
         LOG.info("begins timeline {} of the backup in {}", number, archive);
     }
@@ -125,8 +132,10 @@ final class LogShipper {
         Optional<TimelineId> newest = archive.newestTimeline();
         EnsembleId owner = newest.map(TimelineId::ensemble).orElse(ensemble);
         if (!owner.equals(ensemble) && !term.predecessors().contains(owner.value())) {
-            throw new IOException(("%s holds the backup of ensemble %s, and this is %s, so nothing is written there; run 'arkeeper restore'"
-                    + " to continue with its data, or set another backup.target").formatted(archive, owner, ensemble));
+            throw new IOException(
+                    ("%s holds the backup of ensemble %s, and this is %s, so nothing is written there; run 'arkeeper restore'"
+                                    + " to continue with its data, or set another backup.target")
+                            .formatted(archive, owner, ensemble));
         }
         return newest;
     }
@@ -139,16 +148,28 @@ final class LogShipper {
         }
     }
 
-    LeaderTerm term() { return term; }
+    LeaderTerm term() {
+        return term;
+    }
 
-    Optional<TimelineFiles> timeline() { return timeline; }
+    Optional<TimelineFiles> timeline() {
+        return timeline;
+    }
 
-    Optional<Position> archived() { return archived; }
+    Optional<Position> archived() {
+        return archived;
+    }
 
-    boolean hasArchived(long zxid) { return archived.filter(last -> last.zxid() >= zxid).isPresent(); }
+    boolean hasArchived(long zxid) {
+        return archived.filter(last -> last.zxid() >= zxid).isPresent();
+    }
 
     /** Bytes of log that were archived in this term. */
-    long bytes() { return bytes.get(); }
+    long bytes() {
+        return bytes.get();
+    }
 
-    Duration lag() { return hasArchived(term.committed()) ? Duration.ZERO : Duration.between(caughtUpAt, clock.instant()); }
+    Duration lag() {
+        return hasArchived(term.committed()) ? Duration.ZERO : Duration.between(caughtUpAt, clock.instant());
+    }
 }

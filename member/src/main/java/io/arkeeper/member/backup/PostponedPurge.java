@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * ZooKeeper's purge for members with a backup. It waits while it would delete transactions that are not archived, on
  * every member, because any of them may lead next. It waits no longer once a volume is half full: a gap in the backup
@@ -29,7 +30,8 @@ public final class PostponedPurge {
     /** @param archived the newest archived transaction */
     public void runIfDue(long archived, List<DiskSpace> volumes) throws InterruptedException {
         task.runIfDue(() -> {
-            if (archived < log.purgeable(retainedSnapshots) && volumes.stream().allMatch(volume -> volume.freeBytes() > volume.totalBytes() / 2)) {
+            if (archived < log.purgeable(retainedSnapshots)
+                    && volumes.stream().allMatch(volume -> volume.freeBytes() > volume.totalBytes() / 2)) {
                 LOG.debug("postpones the purge until the backup has caught up");
                 task.dueIn(Duration.ZERO);
             } else {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** When a task is due, and why it last failed. Each new reason is logged once. */
 final class RepeatedTask {
 
@@ -46,7 +47,9 @@ final class RepeatedTask {
         }
     }
 
-    void dueIn(Duration time) { dueAt = System.nanoTime() + time.toNanos(); }
+    void dueIn(Duration time) {
+        dueAt = System.nanoTime() + time.toNanos();
+    }
 
     /** Forgets the last failure, and is due after the time. */
     void restartIn(Duration time) {
@@ -54,5 +57,7 @@ final class RepeatedTask {
         dueIn(time);
     }
 
-    Optional<String> problem() { return problem; }
+    Optional<String> problem() {
+        return problem;
+    }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /** The heap that a replay may use beside the member. Beyond the container's limit, the kernel would kill the member. */
 public final class ReplayMemory {
 
@@ -15,15 +16,24 @@ public final class ReplayMemory {
     private ReplayMemory() {}
 
     /** Bytes; at least what a small backup needs. */
-public static long available() throws IOException { return Math.clamp(spare(), BUFFERS, Runtime.getRuntime().maxMemory() + BUFFERS); }
+    public static long available() throws IOException {
+        return Math.clamp(spare(), BUFFERS, Runtime.getRuntime().maxMemory() + BUFFERS);
+    }
 
-/** A replay that no operator has asked for must not put the member at risk. */
-static void requireRoom() throws IOException {
-if (spare() < BUFFERS) { throw new IOException("the pod or its node has no memory for a replay beside the member; raise resources.limits.memory to twice the heap plus 512Mi, or set backup.verifyHours to 0"); }
-}
+    /** A replay that no operator has asked for must not put the member at risk. */
+    static void requireRoom() throws IOException {
+        if (spare() < BUFFERS) {
+            throw new IOException(
+                    "the pod or its node has no memory for a replay beside the member; raise resources.limits.memory to twice the heap plus 512Mi, or set backup.verifyHours to 0");
+        }
+    }
 
-private static long spare() throws IOException {
-long limit = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class).getTotalMemorySize();
-        Matcher free = Pattern.compile("MemAvailable:\\s*(\\d+) kB").matcher(Files.readString(Path.of("/proc/meminfo")));
+    private static long spare() throws IOException {
+        long limit = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
+                .getTotalMemorySize();
+        Matcher free =
+                Pattern.compile("MemAvailable:\\s*(\\d+) kB").matcher(Files.readString(Path.of("/proc/meminfo")));
         long freeOnNode = free.find() ? Long.parseLong(free.group(1)) << 10 : limit;
-return Math.min(limit - Runtime.getRuntime().maxMemory(), freeOnNode) - BESIDE_HEAPS; }}
+        return Math.min(limit - Runtime.getRuntime().maxMemory(), freeOnNode) - BESIDE_HEAPS;
+    }
+}

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+
 /** Writes the leader's tree to the archive part by part, without a copy in memory or on the volume. */
 record SnapshotUpload(LogShipper shipper, TimelineFiles timeline, InstantSource clock) {
 
@@ -28,7 +29,8 @@ record SnapshotUpload(LogShipper shipper, TimelineFiles timeline, InstantSource 
                 timeline.addZnodes(start, ++parts, content);
                 content.reset();
             }
-            snapshot = new ArchivedSnapshot(start, new Position(shipper.term().barrier(), Instant.ofEpochMilli(clock.millis())), parts);
+            snapshot = new ArchivedSnapshot(
+                    start, new Position(shipper.term().barrier(), Instant.ofEpochMilli(clock.millis())), parts);
             awaitArchived(snapshot.end().zxid());
         } catch (IOException e) {
             discard(start, e);

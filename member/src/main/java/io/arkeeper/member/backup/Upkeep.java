@@ -1,6 +1,5 @@
 package io.arkeeper.member.backup;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.arkeeper.core.backup.ArchivedSnapshot;
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.database.Zxid;
@@ -13,8 +12,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** The slow work of one term: snapshots when they are due or close a gap, and retention. */
 final class Upkeep {
 
@@ -25,19 +26,25 @@ final class Upkeep {
     private final Archive archive;
     private final BackupSettings settings;
     private final AtomicBoolean snapshotWanted;
-private final InstantSource clock;
+    private final InstantSource clock;
 
     private volatile Optional<ArchivedSnapshot> newest = Optional.empty();
     private volatile List<Verification> verifications = List.of();
-    
+
     private Instant nextListing = Instant.MIN;
     private long bytesAtSnapshot;
 
-    Upkeep(LogShipper shipper, Archive archive, BackupSettings settings, AtomicBoolean snapshotWanted, InstantSource clock) {
+    Upkeep(
+            LogShipper shipper,
+            Archive archive,
+            BackupSettings settings,
+            AtomicBoolean snapshotWanted,
+            InstantSource clock) {
         this.shipper = shipper;
         this.archive = archive;
         this.settings = settings;
-        this.snapshotWanted = snapshotWanted; this.clock = clock;
+        this.snapshotWanted = snapshotWanted;
+        this.clock = clock;
     }
 
     void run() throws IOException, InterruptedException {
@@ -65,7 +72,10 @@ private final InstantSource clock;
     }
 
     private boolean needsSnapshot(TimelineFiles timeline, Instant now) throws IOException {
-        if (snapshotWanted.get() || newest.isEmpty() || settings.schedule().needsSnapshot(newest.get(), shipper.bytes() - bytesAtSnapshot, lastVerification(), now)) {
+        if (snapshotWanted.get()
+                || newest.isEmpty()
+                || settings.schedule()
+                        .needsSnapshot(newest.get(), shipper.bytes() - bytesAtSnapshot, lastVerification(), now)) {
             return true;
         }
         if (now.isBefore(nextListing) || timeline.list(newest.get().start()).isComplete()) {
@@ -87,11 +97,18 @@ private final InstantSource clock;
         LOG.info("archived a snapshot of {}", newest.get().end());
     }
 
-    
+    Optional<Instant> snapshotAt() {
+        return newest.map(snapshot -> snapshot.end().time());
+    }
 
-    Optional<Instant> snapshotAt() { return newest.map(snapshot -> snapshot.end().time()); }
+    Optional<Verification> lastVerification() {
+        return verifications.reversed().stream().findFirst();
+    }
 
-    Optional<Verification> lastVerification() { return verifications.reversed().stream().findFirst(); }
-
-    Optional<Instant> verifiedAt() { return verifications.reversed().stream().filter(Verification::passed).map(Verification::at).findFirst(); }
+    Optional<Instant> verifiedAt() {
+        return verifications.reversed().stream()
+                .filter(Verification::passed)
+                .map(Verification::at)
+                .findFirst();
+    }
 }

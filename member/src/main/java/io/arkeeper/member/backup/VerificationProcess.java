@@ -1,5 +1,7 @@
 package io.arkeeper.member.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.member.config.BackupSettings;
@@ -12,30 +14,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** The scheduled {@code backup verify}. It has a JVM of its own, so that its copy of the tree cannot fill the member's heap. */
 final class VerificationProcess {
 
     private final BackupSettings settings;
     private final AtomicReference<Optional<Process>> running = new AtomicReference<>(Optional.empty());
 
-    VerificationProcess(BackupSettings settings) { this.settings = settings; }
+    VerificationProcess(BackupSettings settings) {
+        this.settings = settings;
+    }
 
-    void run() throws IOException { ReplayMemory.requireRoom();
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
+    void run() throws IOException {
+        ReplayMemory.requireRoom();
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "-XX:-UsePerfData",
+                "-cp",
+                System.getProperty("java.class.path")));
         command.addAll(ProgramLine.arguments(ReplayMemory.available()));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(ProgramLine.JVM_VARIABLES);
         Process process = builder.start();
         running.set(Optional.of(process));
         try (Writer request = process.outputWriter(UTF_8)) {
-            request.write(new ProgramLine(ProgramLine.Kind.REQUEST, JSON.std.asString(Map.of("task", "verify", "settings", settings.variables()))).line());
+            request.write(new ProgramLine(
+                            ProgramLine.Kind.REQUEST,
+                            JSON.std.asString(Map.of("task", "verify", "settings", settings.variables())))
+                    .line());
         }
         try (BufferedReader lines = process.inputReader(UTF_8)) {
-            ProgramLine outcome = lines.lines().flatMap(line -> ProgramLine.parse(line).stream())
-                    .filter(line -> line.kind() != ProgramLine.Kind.SAY).findFirst()
-                    .orElse(new ProgramLine(ProgramLine.Kind.FAILED, "its process was killed; check the memory of the pod and the node"));
+            ProgramLine outcome = lines.lines()
+                    .flatMap(line -> ProgramLine.parse(line).stream())
+                    .filter(line -> line.kind() != ProgramLine.Kind.SAY)
+                    .findFirst()
+                    .orElse(new ProgramLine(
+                            ProgramLine.Kind.FAILED,
+                            "its process was killed; check the memory of the pod and the node"));
             boolean cancelled = running.getAndSet(Optional.empty()).isEmpty();
             if (outcome.kind() != ProgramLine.Kind.RESULT && !cancelled) {
                 throw new IOException(outcome.text());
@@ -43,5 +59,7 @@ final class VerificationProcess {
         }
     }
 
-    void cancel() { running.getAndSet(Optional.empty()).map(Process::toHandle).ifPresent(ProcessHandle::destroyForcibly); }
+    void cancel() {
+        running.getAndSet(Optional.empty()).map(Process::toHandle).ifPresent(ProcessHandle::destroyForcibly);
+    }
 }

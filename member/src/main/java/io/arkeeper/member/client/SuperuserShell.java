@@ -75,11 +75,12 @@ public final class SuperuserShell {
     }
 
     /** A session of the superuser, for other programs in the pod. */
-public static ZooKeeper session(String user, String member, String client, String control) throws IOException, InterruptedException {
-return new SuperuserShell(member, client, new SuperuserTicket(control, user), System.out, System.err).open();
-}
+    public static ZooKeeper session(String user, String member, String client, String control)
+            throws IOException, InterruptedException {
+        return new SuperuserShell(member, client, new SuperuserTicket(control, user), System.out, System.err).open();
+    }
 
-private int run(List<String> command, boolean prompts) throws InterruptedException {
+    private int run(List<String> command, boolean prompts) throws InterruptedException {
         try {
             SessionCommandLine commands = new SessionCommandLine(this::open, member, err);
             int code = code(command.isEmpty() ? converse(commands, prompts) : commands.execute(command));

@@ -33,4 +33,5 @@ public record MemberSettings(
         MemberOptions options,
         Optional<TlsSettings> tls,
         AuthSettings auth,
-        GracePeriod grace, BackupSettings backup) {}
+        GracePeriod grace,
+        BackupSettings backup) {}

@@ -4,6 +4,7 @@ import io.arkeeper.core.InvalidSetting;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+
 /**
  * How an S3-compatible server is reached.
  *
@@ -22,11 +23,14 @@ public record S3Settings(URI endpoint, String region, boolean pathStyle, Path se
         } catch (URISyntaxException e) {
             // refused below
         }
-        throw new InvalidSetting("backup.s3.endpoint is not http://HOST[:PORT] or https://HOST[:PORT]; set it without a user and a path");
+        throw new InvalidSetting(
+                "backup.s3.endpoint is not http://HOST[:PORT] or https://HOST[:PORT]; set it without a user and a path");
     }
 
     /** The URL of a bucket, without a slash at its end. */
     public String address(String bucket) {
-        return pathStyle ? endpoint + "/" + bucket : "%s://%s.%s".formatted(endpoint.getScheme(), bucket, endpoint.getRawAuthority());
+        return pathStyle
+                ? endpoint + "/" + bucket
+                : "%s://%s.%s".formatted(endpoint.getScheme(), bucket, endpoint.getRawAuthority());
     }
 }

@@ -122,7 +122,7 @@ public final class SettingsReader {
         Optional<Topology> topology = attempt(() -> new ServersFile(config).applyTo(smallest.orElse(NOWHERE)));
         Optional<AuthSettings> auth = attempt(() -> auth(config, identity, topology, tls.orElse(Optional.empty())));
         Optional<GracePeriod> grace = attempt(this::grace);
-Optional<BackupSettings> backup = attempt(() -> BackupSettings.read(environment));
+        Optional<BackupSettings> backup = attempt(() -> BackupSettings.read(environment));
         properties.unknownKeys().forEach(key -> problems.add(unknown("key in " + file, key, properties.knownKeys())));
         problems.addAll(properties.problems());
         if (!problems.isEmpty()) {
@@ -139,7 +139,8 @@ Optional<BackupSettings> backup = attempt(() -> BackupSettings.read(environment)
                 options.orElseThrow(),
                 tls.orElseThrow(),
                 auth.orElseThrow(),
-                grace.orElseThrow(), backup.orElseThrow());
+                grace.orElseThrow(),
+                backup.orElseThrow());
     }
 
     /** Read from the environment, because it belongs to the pod: the ConfigMap may be newer. */
@@ -193,7 +194,9 @@ Optional<BackupSettings> backup = attempt(() -> BackupSettings.read(environment)
                 httpsPort));
     }
 
-    private void refuseUnknownVariables() { Set<String> known = new TreeSet<>(VARIABLES); known.addAll(BackupSettings.VARIABLES);
+    private void refuseUnknownVariables() {
+        Set<String> known = new TreeSet<>(VARIABLES);
+        known.addAll(BackupSettings.VARIABLES);
         environment.keySet().stream()
                 .filter(name -> name.startsWith("ARKEEPER_") && !known.contains(name))
                 .sorted()

@@ -23,7 +23,7 @@ public final class GuardedDatabase extends CustomFileTxnSnapLog {
 
     private final Consumer<IOException> failed;
     private volatile IOException failure;
-private volatile boolean truncated;
+    private volatile boolean truncated;
 
     /** @param failed is told the first failure, from the thread that wrote; it must not wait for that thread */
     public GuardedDatabase(File logs, File snapshots, Consumer<IOException> failed) throws IOException {
@@ -73,9 +73,13 @@ private volatile boolean truncated;
         });
     }
 
-    @Override public boolean truncateLog(long zxid) { truncated = true; return super.truncateLog(zxid); }
+    @Override
+    public boolean truncateLog(long zxid) {
+        truncated = true;
+        return super.truncateLog(zxid);
+    }
 
-/** A snapshot is written in parallel to the log, so it must not wait for it. An unfinished one is deleted. */
+    /** A snapshot is written in parallel to the log, so it must not wait for it. An unfinished one is deleted. */
     @Override
     public File save(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean sync) throws IOException {
         refuseAfterFailure();
@@ -83,8 +87,10 @@ private volatile boolean truncated;
         boolean existed = file.exists();
         try {
             if (sync || truncated) { // a learner after SNAP or TRUNC, which applies transactions without logging them
-LogStart.write(getSnapDir().toPath(), tree.lastProcessedZxid); truncated = false; }
-return super.save(tree, sessions, sync);
+                LogStart.write(getSnapDir().toPath(), tree.lastProcessedZxid);
+                truncated = false;
+            }
+            return super.save(tree, sessions, sync);
         } catch (IOException e) {
             if (!existed && file.exists() && !SnapStream.isValidSnapshot(file)) {
                 Files.deleteIfExists(file.toPath());

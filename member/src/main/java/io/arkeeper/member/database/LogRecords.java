@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.zip.Adler32;
+
 /** Reads records in the format of {@link LogReader} one after another, without parsing their transactions. */
 public final class LogRecords {
 
@@ -21,7 +22,9 @@ public final class LogRecords {
     private int size;
 
     /** @param in knows how many bytes are available */
-    public LogRecords(InputStream in) { this.in = in; }
+    public LogRecords(InputStream in) {
+        this.in = in;
+    }
 
     /** Whether another complete and intact record was read. */
     public boolean next() throws IOException {
@@ -49,9 +52,15 @@ public final class LogRecords {
         return new Position(record.getLong(ZXID_AT), Instant.ofEpochMilli(record.getLong(ZXID_AT + Long.BYTES)));
     }
 
-    int size() { return size; }
+    int size() {
+        return size;
+    }
 
-    void copyTo(ByteSink out) { out.write(bytes, 0, size); }
+    void copyTo(ByteSink out) {
+        out.write(bytes, 0, size);
+    }
 
-    byte[] transaction() { return Arrays.copyOfRange(bytes, PREFIX_BYTES, size - 1); }
+    byte[] transaction() {
+        return Arrays.copyOfRange(bytes, PREFIX_BYTES, size - 1);
+    }
 }

@@ -1,11 +1,13 @@
 package io.arkeeper.member.database;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * The file {@code syncedAt} beside the snapshots: the zxid at which a leader last replaced or cut the data. Up to it, the log
  * lacks transactions and may hold proposals that were never committed, and nothing in the log shows that.
@@ -17,7 +19,8 @@ final class LogStart {
     private LogStart() {}
 
     static void write(Path snapshots, long zxid) throws IOException {
-        try (OutputStream out = new org.apache.zookeeper.common.AtomicFileOutputStream(snapshots.resolve(FILE).toFile())) {
+        try (OutputStream out = new org.apache.zookeeper.common.AtomicFileOutputStream(
+                snapshots.resolve(FILE).toFile())) {
             out.write(Long.toString(zxid).getBytes(UTF_8));
         }
     }

@@ -1,6 +1,5 @@
 package io.arkeeper.member.database;
 
-import java.util.NavigableSet;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
 import java.io.BufferedInputStream;
@@ -10,12 +9,14 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.persistence.Util;
+
 /** Reads transactions from the log files while ZooKeeper writes them. It takes none of ZooKeeper's locks. */
 public record LogTail(Path snapshots, Path logs) {
 
@@ -30,7 +31,8 @@ public record LogTail(Path snapshots, Path logs) {
 
     /** After a transaction that this server has just applied; it need not be in the log yet. */
     public Cursor after(Position applied) throws IOException {
-        return new Cursor(applied, Objects.requireNonNullElse(zxids(logs, "log").floor(applied.zxid()), -1L), HEADER_BYTES);
+        return new Cursor(
+                applied, Objects.requireNonNullElse(zxids(logs, "log").floor(applied.zxid()), -1L), HEADER_BYTES);
     }
 
     /** After an archived transaction; empty unless it is part of this history and the log has all that followed. */
@@ -45,7 +47,9 @@ public record LogTail(Path snapshots, Path logs) {
                 for (long offset = HEADER_BYTES; records.next(); offset += records.size()) {
                     if (records.position().zxid() == archived.zxid()) {
                         // members that went back in time can use a zxid again
-                        return records.position().equals(archived) ? Optional.of(new Cursor(archived, start.file(), offset)) : Optional.empty();
+                        return records.position().equals(archived)
+                                ? Optional.of(new Cursor(archived, start.file(), offset))
+                                : Optional.empty();
                     }
                 }
             }
@@ -61,7 +65,9 @@ public record LogTail(Path snapshots, Path logs) {
      */
     public Optional<Cursor> read(Cursor from, long committed, ByteSink out, int enough) throws IOException {
         NavigableSet<Long> files = zxids(logs, "log"); // listed first: a log is complete once the next one exists
-        if (from.file() >= 0 && !files.contains(from.file()) && !files.contains(from.last().zxid() + 1)) {
+        if (from.file() >= 0
+                && !files.contains(from.file())
+                && !files.contains(from.last().zxid() + 1)) {
             return Optional.empty();
         }
         Cursor at = from;
@@ -88,16 +94,24 @@ public record LogTail(Path snapshots, Path logs) {
 
     /** The newest transaction that a purge may delete; -1 where it deletes nothing. */
     public long purgeable(int retainedSnapshots) throws IOException {
-        return zxids(snapshots, "snapshot").reversed().stream().limit(retainedSnapshots).min(Long::compare).orElse(-1L);
+        return zxids(snapshots, "snapshot").reversed().stream()
+                .limit(retainedSnapshots)
+                .min(Long::compare)
+                .orElse(-1L);
     }
 
     private InputStream open(long file, long offset) throws IOException {
-        return new BufferedInputStream(Channels.newInputStream(FileChannel.open(logs.resolve(Util.makeLogName(file))).position(offset)), 1 << 16);
+        return new BufferedInputStream(
+                Channels.newInputStream(
+                        FileChannel.open(logs.resolve(Util.makeLogName(file))).position(offset)),
+                1 << 16);
     }
 
     private static NavigableSet<Long> zxids(Path directory, String prefix) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> Util.getZxidFromName(file.getFileName().toString(), prefix)).filter(zxid -> zxid >= 0).collect(Collectors.toCollection(TreeSet::new));
+            return files.map(file -> Util.getZxidFromName(file.getFileName().toString(), prefix))
+                    .filter(zxid -> zxid >= 0)
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.arkeeper.member.database;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.Util;
 import org.apache.zookeeper.server.util.SerializeUtils;
 import org.apache.zookeeper.txn.TxnHeader;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** A snapshot of {@link TreeExport} on which transactions are replayed, outside any server. */
 public final class ReplayedTree {
 
@@ -34,7 +36,11 @@ public final class ReplayedTree {
     private final DataTree tree = new FuzzyTree();
 
     /** What a transaction's digest says about the tree after it. */
-    public enum Digest { MATCHES, DIFFERS, ABSENT }
+    public enum Digest {
+        MATCHES,
+        DIFFERS,
+        ABSENT
+    }
 
     /**
      * @param data null where the znode was created with null
@@ -46,7 +52,8 @@ public final class ReplayedTree {
 
     /** @param snapshot the ACLs, then the znodes */
     public ReplayedTree(InputStream snapshot) throws IOException {
-        System.setProperty("zookeeper.extendedTypesEnabled", "true"); // as in every member; otherwise TTL nodes are ephemeral
+        System.setProperty(
+                "zookeeper.extendedTypesEnabled", "true"); // as in every member; otherwise TTL nodes are ephemeral
         tree.deserialize(BinaryInputArchive.getArchive(snapshot), "tree");
     }
 
@@ -68,21 +75,32 @@ public final class ReplayedTree {
     }
 
     /** As members report it. */
-    public int znodes() { return tree.getNodeCount(); }
+    public int znodes() {
+        return tree.getNodeCount();
+    }
 
     /** About how large {@link #save} makes its file. */
-public long snapshotBytes() { return tree.approximateDataSize() + (long) znodes() * (DataTree.STAT_OVERHEAD_BYTES + Long.BYTES); }
+    public long snapshotBytes() {
+        return tree.approximateDataSize() + (long) znodes() * (DataTree.STAT_OVERHEAD_BYTES + Long.BYTES);
+    }
 
-public Optional<Znode> znode(String path) {
+    public Optional<Znode> znode(String path) {
         return Optional.ofNullable(tree.getNode(path)).map(node -> {
             long owner = node.stat.getEphemeralOwner();
-            CreateMode mode = switch (EphemeralType.get(owner)) {
-                case VOID -> CreateMode.PERSISTENT;
-                case NORMAL -> CreateMode.EPHEMERAL;
-                case CONTAINER -> CreateMode.CONTAINER;
-                case TTL -> CreateMode.PERSISTENT_WITH_TTL;
-            };
-            return new Znode(node.getData(), tree.getACL(node), mode, mode.isTTL() ? EphemeralType.TTL.getValue(owner) : -1, node.stat.getCversion(), node.getChildren());
+            CreateMode mode =
+                    switch (EphemeralType.get(owner)) {
+                        case VOID -> CreateMode.PERSISTENT;
+                        case NORMAL -> CreateMode.EPHEMERAL;
+                        case CONTAINER -> CreateMode.CONTAINER;
+                        case TTL -> CreateMode.PERSISTENT_WITH_TTL;
+                    };
+            return new Znode(
+                    node.getData(),
+                    tree.getACL(node),
+                    mode,
+                    mode.isTTL() ? EphemeralType.TTL.getValue(owner) : -1,
+                    node.stat.getCversion(),
+                    node.getChildren());
         });
     }
 
@@ -90,12 +108,24 @@ public Optional<Znode> znode(String path) {
     public void save(Path directory, long epoch, Collection<String> predecessors) throws IOException {
         long zxid = (epoch << Integer.SIZE) + 1;
         try {
-            tree.createNode(PREDECESSORS, String.join(" ", predecessors).getBytes(UTF_8), ZooDefs.Ids.READ_ACL_UNSAFE, 0, -1, zxid, System.currentTimeMillis());
+            tree.createNode(
+                    PREDECESSORS,
+                    String.join(" ", predecessors).getBytes(UTF_8),
+                    ZooDefs.Ids.READ_ACL_UNSAFE,
+                    0,
+                    -1,
+                    zxid,
+                    System.currentTimeMillis());
         } catch (KeeperException e) {
             throw new IOException("the backup has no /zookeeper", e);
         }
         tree.lastProcessedZxid = zxid;
-        new FileSnap(directory.toFile()).serialize(tree, Map.of(), directory.resolve(Util.makeSnapshotName(zxid)).toFile(), true);
+        new FileSnap(directory.toFile())
+                .serialize(
+                        tree,
+                        Map.of(),
+                        directory.resolve(Util.makeSnapshotName(zxid)).toFile(),
+                        true);
     }
 
     /**
@@ -105,7 +135,15 @@ public Optional<Znode> znode(String path) {
     private static final class FuzzyTree extends DataTree {
 
         @Override
-        public void createNode(String path, byte[] data, List<ACL> acl, long owner, int parentCVersion, long zxid, long time, Stat stat)
+        public void createNode(
+                String path,
+                byte[] data,
+                List<ACL> acl,
+                long owner,
+                int parentCVersion,
+                long zxid,
+                long time,
+                Stat stat)
                 throws KeeperException.NoNodeException, KeeperException.NodeExistsException {
             if (getNode(path) != null) {
                 deleteNode(path, 0);

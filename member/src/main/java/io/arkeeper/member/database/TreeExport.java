@@ -1,7 +1,5 @@
 package io.arkeeper.member.database;
 
-import org.apache.jute.OutputArchive;
-import org.apache.zookeeper.server.ReferenceCountedACLCache;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,8 +7,11 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.OutputArchive;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.ReferenceCountedACLCache;
+
 /**
  * Writes a tree that clients are changing, in the format of {@code DataTree.serialize}.
  *
@@ -23,11 +24,16 @@ public final class TreeExport {
 
     private final DataTree tree;
     private final ReferenceCountedACLCache acls = new ReferenceCountedACLCache();
-    private final Deque<Siblings> left = new ArrayDeque<>(List.of(new Siblings("", List.of("").iterator())));
+    private final Deque<Siblings> left =
+            new ArrayDeque<>(List.of(new Siblings("", List.of("").iterator())));
 
-    public TreeExport(DataTree tree) { this.tree = tree; }
+    public TreeExport(DataTree tree) {
+        this.tree = tree;
+    }
 
-    public boolean hasMore() { return !left.isEmpty(); }
+    public boolean hasMore() {
+        return !left.isEmpty();
+    }
 
     /** Writes the next znodes, until {@code out} has {@code enough} bytes. */
     public void writeZnodes(ByteSink out, int enough) throws IOException {
@@ -60,5 +66,7 @@ public final class TreeExport {
     }
 
     /** Writes what a reader needs before the znodes. Call it after them. */
-    public void writeAcls(ByteSink out) throws IOException { acls.serialize(BinaryOutputArchive.getArchive(out)); }
+    public void writeAcls(ByteSink out) throws IOException {
+        acls.serialize(BinaryOutputArchive.getArchive(out));
+    }
 }

@@ -1,8 +1,8 @@
 package io.arkeeper.member.disk;
 
-import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * A restore on the member's volume. Every step can be repeated after an interruption.
  *
@@ -44,12 +45,15 @@ public final class RestoreFiles {
         return Files.createDirectories(prepared.resolve(ensemble.value()));
     }
 
-    public void discard() throws IOException { DatabaseCopies.delete(prepared); }
+    public void discard() throws IOException {
+        DatabaseCopies.delete(prepared);
+    }
 
     /** Takes the prepared snapshot for this order; false where there is none. */
     public boolean accept(RestoreOrder order) throws IOException {
         Path directory = prepared.resolve(order.ensemble().value());
-        if (VolumeFiles.list(directory, "snapshot.").stream().allMatch(file -> file.toString().endsWith(".tmp"))) {
+        if (VolumeFiles.list(directory, "snapshot.").stream()
+                .allMatch(file -> file.toString().endsWith(".tmp"))) {
             return false;
         }
         for (String file : List.of("acceptedEpoch", "currentEpoch")) {
@@ -60,11 +64,17 @@ public final class RestoreFiles {
         return true;
     }
 
-    public void expect(RestoreOrder order) { write(expected, order); }
+    public void expect(RestoreOrder order) {
+        write(expected, order);
+    }
 
-    public void forget() { DiskFailures.writing(paths.root(), () -> Files.deleteIfExists(expected)); }
+    public void forget() {
+        DiskFailures.writing(paths.root(), () -> Files.deleteIfExists(expected));
+    }
 
-public Optional<RestoreOrder> expected() { return read(expected); }
+    public Optional<RestoreOrder> expected() {
+        return read(expected);
+    }
 
     /** From here on the restore completes without the command. */
     public void begin(RestoreOrder order) {
@@ -75,10 +85,14 @@ public Optional<RestoreOrder> expected() { return read(expected); }
         });
     }
 
-    public Optional<RestoreOrder> begun() { return read(begun); }
+    public Optional<RestoreOrder> begun() {
+        return read(begun);
+    }
 
     /** Whether the accepted snapshot is the database already. */
-    public boolean isInstalled() { return !Files.exists(accepted); }
+    public boolean isInstalled() {
+        return !Files.exists(accepted);
+    }
 
     /** Makes the accepted snapshot the database of a volume whose data were moved aside. */
     public void install(MemberIdentity self, EnsembleId ensemble, EnsembleConfig config) {
@@ -112,7 +126,11 @@ public Optional<RestoreOrder> expected() { return read(expected); }
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(RestoreOrder.parse(text.get()));
         } catch (IOException e) {
-            throw new MemberFailure(MemberExit.DISK_NOT_WRITABLE, "%s cannot be read (%s); delete the file and run 'arkeeper restore' again".formatted(file, e.getMessage()), e);
+            throw new MemberFailure(
+                    MemberExit.DISK_NOT_WRITABLE,
+                    "%s cannot be read (%s); delete the file and run 'arkeeper restore' again"
+                            .formatted(file, e.getMessage()),
+                    e);
         }
     }
 }

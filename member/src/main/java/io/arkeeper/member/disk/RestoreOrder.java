@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 /**
  * A member's part in a restore.
  *
@@ -25,10 +26,18 @@ public record RestoreOrder(EnsembleId ensemble, MemberId source, long epoch, Set
     public static RestoreOrder parse(String text) throws IOException {
         Map<String, Object> fields = Objects.requireNonNullElse(JSON.std.mapFrom(text), Map.of());
         try {
-            if (Integer.valueOf(FORMAT).equals(fields.get("format")) && fields.get("ensemble") instanceof String ensemble
-                    && fields.get("source") instanceof Integer source && fields.get("epoch") instanceof Integer epoch && fields.get("voters") instanceof List<?> voters) {
-                return new RestoreOrder(new EnsembleId(ensemble), new MemberId(source), epoch,
-                        voters.stream().map(id -> new MemberId(Integer.parseInt(String.valueOf(id)))).collect(Collectors.toSet()));
+            if (Integer.valueOf(FORMAT).equals(fields.get("format"))
+                    && fields.get("ensemble") instanceof String ensemble
+                    && fields.get("source") instanceof Integer source
+                    && fields.get("epoch") instanceof Integer epoch
+                    && fields.get("voters") instanceof List<?> voters) {
+                return new RestoreOrder(
+                        new EnsembleId(ensemble),
+                        new MemberId(source),
+                        epoch,
+                        voters.stream()
+                                .map(id -> new MemberId(Integer.parseInt(String.valueOf(id))))
+                                .collect(Collectors.toSet()));
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
@@ -37,7 +46,17 @@ public record RestoreOrder(EnsembleId ensemble, MemberId source, long epoch, Set
     }
 
     String text() throws IOException {
-        return JSON.std.asString(Map.of("format", FORMAT, "ensemble", ensemble.value(), "source", source.value(), "epoch", epoch,
-                "voters", voters.stream().map(MemberId::value).sorted().toList())) + "\n";
+        return JSON.std.asString(Map.of(
+                        "format",
+                        FORMAT,
+                        "ensemble",
+                        ensemble.value(),
+                        "source",
+                        source.value(),
+                        "epoch",
+                        epoch,
+                        "voters",
+                        voters.stream().map(MemberId::value).sorted().toList()))
+                + "\n";
     }
 }

@@ -3,12 +3,13 @@ package io.arkeeper.member.http;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.member.backup.Archiver;
+import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.lifecycle.RestoreRequests;
 import java.io.IOException;
-import io.arkeeper.member.lifecycle.Member;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+
 /**
  * Backup and restore on {@code controlPort}.
  *
@@ -23,11 +24,14 @@ import java.util.Optional;
 record BackupRoutes(Member member, RestoreRequests restores) {
 
     void addTo(Routes control) {
-        control.on("POST", "/backup", this::backUp).on("POST", "/backup/program", this::program).on("POST", "/restore", this::restore);
+        control.on("POST", "/backup", this::backUp)
+                .on("POST", "/backup/program", this::program)
+                .on("POST", "/restore", this::restore);
     }
 
     private HttpAnswer backUp(String body) {
-        Optional<Archiver> archiver = member.archiver().filter(running -> running.state().isPresent());
+        Optional<Archiver> archiver =
+                member.archiver().filter(running -> running.state().isPresent());
         if (archiver.isEmpty()) {
             return HttpAnswer.text(409, "it does not lead, or backup.target is not set");
         }

@@ -1,6 +1,5 @@
 package io.arkeeper.member.http;
 
-import io.arkeeper.member.lifecycle.RestoreRequests;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.ControlPortHint;
 import io.arkeeper.core.Verdict;
@@ -13,6 +12,7 @@ import io.arkeeper.member.lifecycle.Health;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.lifecycle.MemberTls;
 import io.arkeeper.member.lifecycle.Repair;
+import io.arkeeper.member.lifecycle.RestoreRequests;
 import io.arkeeper.member.log.LogLevel;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.metrics.Counts;
@@ -76,7 +76,7 @@ public final class MemberHttp implements AutoCloseable {
     private final Optional<Routes> secure;
     private final Routes control;
     private final RestoreRequests restores;
-private final Counts refused;
+    private final Counts refused;
     private final Counts unread;
 
     /**
@@ -140,7 +140,9 @@ private final Counts refused;
         control.on("POST", "/write", body -> written(member))
                 .on("POST", "/superuser", body -> ticket(member.superusers(), body));
         control.on("GET", MEMBER, self).on("GET", ENSEMBLE, all);
-        restores = new RestoreRequests(member, stop); new BackupRoutes(member, restores).addTo(control); Repair repair = new Repair(member);
+        restores = new RestoreRequests(member, stop);
+        new BackupRoutes(member, restores).addTo(control);
+        Repair repair = new Repair(member);
         control.on("GET", "/disk", body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
                 .on("POST", "/resync", body -> ordered(repair.resync(body), stop))
                 .on("POST", "/recover", body -> ordered(repair.recover(body), stop));
@@ -180,7 +182,8 @@ private final Counts refused;
     public void start() {
         open.start();
         secure.ifPresent(Routes::start);
-        control.start(); restores.watch();
+        control.start();
+        restores.watch();
     }
 
     /** Once all members use TLS, requests in plaintext get no answer on the pod network. */
@@ -215,6 +218,7 @@ private final Counts refused;
     public void close() {
         open.close();
         secure.ifPresent(Routes::close);
-        control.close(); restores.close();
+        control.close();
+        restores.close();
     }
 }

@@ -1,6 +1,5 @@
 package io.arkeeper.member.http;
 
-import io.arkeeper.member.backup.Archiver;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
@@ -14,6 +13,7 @@ import io.arkeeper.core.report.TlsReport;
 import io.arkeeper.core.report.VolumeReport;
 import io.arkeeper.core.tls.TlsMaterial;
 import io.arkeeper.member.Versions;
+import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.lifecycle.Health;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.lifecycle.MemberAuth;
@@ -77,7 +77,8 @@ final class MemberReporter {
                 proposes ? Optional.empty() : ensemble,
                 proposes ? ensemble : Optional.empty(),
                 status.config(),
-                volume(status), member.archiver().flatMap(Archiver::state),
+                volume(status),
+                member.archiver().flatMap(Archiver::state),
                 member.tls().map(MemberReporter::tls),
                 auth(member.auth()));
     }

@@ -1,6 +1,5 @@
 package io.arkeeper.member.lifecycle;
 
-import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
@@ -19,6 +18,7 @@ import io.arkeeper.core.membership.Scale;
 import io.arkeeper.core.report.DiskUsage;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.QuorumSecurity;
+import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.chroot.ChrootLoop;
 import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.config.MemberSettings;
@@ -98,7 +98,7 @@ public final class Member {
     private volatile Optional<EmbeddedServer> server = Optional.empty();
     private volatile Optional<LeaderLoop> leaderLoop = Optional.empty();
     private volatile Optional<MemberBackup> backup = Optional.empty();
-private volatile Optional<DiskSpace> fullVolume = Optional.empty();
+    private volatile Optional<DiskSpace> fullVolume = Optional.empty();
     private volatile Optional<String> foreign = Optional.empty();
 
     /**
@@ -167,7 +167,7 @@ private volatile Optional<DiskSpace> fullVolume = Optional.empty();
     private DiskFinding examine(MemberDisk own) {
         OrderExecution execution = new OrderExecution(settings.identity(), own, status, topology, questions);
         DiskFinding found = new DiskExamination(settings, own, status, stop, execution, random).examine();
-return new RestoreExecution(settings.identity(), own, status, stop, topology, questions).carryOut(found);
+        return new RestoreExecution(settings.identity(), own, status, stop, topology, questions).carryOut(found);
     }
 
     private Optional<EnsembleConfig> firstConfiguration(MemberDisk own, DiskFinding found) {
@@ -262,7 +262,8 @@ return new RestoreExecution(settings.identity(), own, status, stop, topology, qu
             watch.start();
             diskWatch.start();
             membership.start();
-            chroots.start(); backup = settings.backup().target().map(_ -> new MemberBackup(settings, own, embedded, status, metrics));
+            chroots.start();
+            backup = settings.backup().target().map(_ -> new MemberBackup(settings, own, embedded, status, metrics));
             leaderLoop = Optional.of(membership);
             Thread.ofPlatform().daemon().name("rehearse-stop").start(this::rehearseStop);
             embedded.run();
@@ -373,11 +374,15 @@ return new RestoreExecution(settings.identity(), own, status, stop, topology, qu
     }
 
     /** Empty without a {@code backup.target}, and before the server starts. */
-public Optional<Archiver> archiver() { return backup.map(MemberBackup::archiver); }
+    public Optional<Archiver> archiver() {
+        return backup.map(MemberBackup::archiver);
+    }
 
-List<String> predecessors() { return server.map(EmbeddedServer::predecessors).orElse(List.of()); }
+    List<String> predecessors() {
+        return server.map(EmbeddedServer::predecessors).orElse(List.of());
+    }
 
-/** Administrators' sessions. */
+    /** Administrators' sessions. */
     public SuperuserSessions superusers() {
         return superusers;
     }
@@ -414,7 +419,8 @@ List<String> predecessors() { return server.map(EmbeddedServer::predecessors).or
                 Thread.currentThread().interrupt();
             }
         });
-        backup.ifPresent(MemberBackup::close); tls.ifPresent(MemberTls::close);
+        backup.ifPresent(MemberBackup::close);
+        tls.ifPresent(MemberTls::close);
         auth.close();
         questions.close();
         disk.ifPresent(MemberDisk::close);

@@ -12,6 +12,7 @@ import io.arkeeper.member.metrics.BackupMetrics;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.server.EmbeddedServer;
 import java.time.Duration;
+
 /** The backup of a member with a {@code backup.target}, for as long as its server runs. */
 final class MemberBackup implements AutoCloseable {
 
@@ -21,12 +22,16 @@ final class MemberBackup implements AutoCloseable {
     private final Archiver archiver;
     private final Loop purging;
 
-    MemberBackup(MemberSettings settings, MemberDisk disk, EmbeddedServer server, CurrentStatus status, Metrics metrics) {
+    MemberBackup(
+            MemberSettings settings, MemberDisk disk, EmbeddedServer server, CurrentStatus status, Metrics metrics) {
         LogTail log = new LogTail(disk.paths().snapshots(), disk.paths().logs());
         ZooCfg zooCfg = settings.zooCfg();
         PostponedPurge purge = new PostponedPurge(log, zooCfg.snapRetain(), Duration.ofHours(zooCfg.purgeHours()));
         archiver = new Archiver(settings.backup(), server::term, () -> ensemble(status.get()), log);
-        purging = new Loop("purge", LOOK_FOR_PURGE, () -> purge.runIfDue(archiver.archivedZxid(), disk.space().ofEach()));
+        purging = new Loop(
+                "purge",
+                LOOK_FOR_PURGE,
+                () -> purge.runIfDue(archiver.archivedZxid(), disk.space().ofEach()));
         new BackupMetrics(metrics, archiver::state).register();
         server.leavePurgeToCaller();
         archiver.start();
@@ -36,9 +41,13 @@ final class MemberBackup implements AutoCloseable {
     }
 
     /** The name of the ensemble in a backup. */
-    static EnsembleId ensemble(MemberStatus status) { return status.ensemble().orElse(WITHOUT_IDENTITY); }
+    static EnsembleId ensemble(MemberStatus status) {
+        return status.ensemble().orElse(WITHOUT_IDENTITY);
+    }
 
-    Archiver archiver() { return archiver; }
+    Archiver archiver() {
+        return archiver;
+    }
 
     @Override
     public void close() {

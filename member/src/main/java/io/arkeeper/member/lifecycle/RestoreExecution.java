@@ -28,8 +28,15 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** Carries out at the start what {@link RestoreRequests} has begun, and waits as {@link RestoreStart} says. */
-record RestoreExecution(MemberIdentity self, MemberDisk disk, CurrentStatus status, StopRequest stop, Supplier<Topology> topology, PeerQuestions questions) {
+record RestoreExecution(
+        MemberIdentity self,
+        MemberDisk disk,
+        CurrentStatus status,
+        StopRequest stop,
+        Supplier<Topology> topology,
+        PeerQuestions questions) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreExecution.class);
     private static final Duration ASK = Duration.ofMillis(200);
@@ -47,7 +54,11 @@ record RestoreExecution(MemberIdentity self, MemberDisk disk, CurrentStatus stat
             setAside(before, order);
         }
         if (isSource) {
-            files.install(self, order.ensemble(), EnsembleConfig.of(Zxid.endOf(order.epoch()), List.of(topology.get().seat(self.id(), Role.VOTER))));
+            files.install(
+                    self,
+                    order.ensemble(),
+                    EnsembleConfig.of(
+                            Zxid.endOf(order.epoch()), List.of(topology.get().seat(self.id(), Role.VOTER))));
         }
         DiskFinding found = disk.survey().find();
         status.update(now -> now.holding(found));
@@ -73,7 +84,9 @@ record RestoreExecution(MemberIdentity self, MemberDisk disk, CurrentStatus stat
             Set<MemberId> asked = new TreeSet<>(order.voters());
             asked.addAll(topology.get().wanted());
             Map<MemberId, PeerStatement> peers = questions.ask(asked);
-            Verdict start = isSource ? RestoreStart.ofRestored(self, order.voters(), peers) : RestoreStart.ofOther(order.ensemble(), peers);
+            Verdict start = isSource
+                    ? RestoreStart.ofRestored(self, order.voters(), peers)
+                    : RestoreStart.ofOther(order.ensemble(), peers);
             if (start.yes()) {
                 return;
             }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Accepts the order for a restore. The command gives it to all other members first, which only watch the source. The
  * order to the source is the one step that decides: without it nothing changes, after it the members need no command.
@@ -36,29 +37,39 @@ public final class RestoreRequests implements AutoCloseable {
     public RestoreRequests(Member member, Runnable restart) {
         this.member = member;
         this.restart = restart;
-        this.files = new RestoreFiles(new DiskPaths(member.settings().data(), member.settings().txnLog()));
+        this.files = new RestoreFiles(
+                new DiskPaths(member.settings().data(), member.settings().txnLog()));
     }
 
     /** Watches the source, if the volume has an order. */
     public synchronized void watch() {
         asked.set(0);
         if (watching.isEmpty() && files.expected().isPresent()) {
-            watching = Optional.of(new Loop("restore-watch", () -> Duration.ofMillis(asked.incrementAndGet() < QUICK_QUESTIONS ? 200 : 10_000), this::look));
+            watching = Optional.of(new Loop(
+                    "restore-watch",
+                    () -> Duration.ofMillis(asked.incrementAndGet() < QUICK_QUESTIONS ? 200 : 10_000),
+                    this::look));
             watching.get().start();
         }
     }
 
     private void look() {
-        files.expected().filter(_ -> member.status().content().isPresent())
-                .filter(order -> member.reports().values().stream().anyMatch(peer -> RestoreStart.belongsTo(order.ensemble(), peer.statement())))
+        files.expected()
+                .filter(_ -> member.status().content().isPresent())
+                .filter(order -> member.reports().values().stream()
+                        .anyMatch(peer -> RestoreStart.belongsTo(order.ensemble(), peer.statement())))
                 .ifPresent(this::follow);
     }
 
     private synchronized void follow(RestoreOrder order) {
-        if (!files.expected().equals(Optional.of(order))) { return; }
-if (member.status().ensemble().equals(Optional.of(order.ensemble()))) {
-files.forget(); // it was down, and has joined like any member with outdated data
-} else { begin(order); }
+        if (!files.expected().equals(Optional.of(order))) {
+            return;
+        }
+        if (member.status().ensemble().equals(Optional.of(order.ensemble()))) {
+            files.forget(); // it was down, and has joined like any member with outdated data
+        } else {
+            begin(order);
+        }
     }
 
     /** @param body a {@link RestoreOrder} */
@@ -74,7 +85,8 @@ files.forget(); // it was down, and has joined like any member with outdated dat
                 return Verdict.yes("follows once the restore has begun");
             }
             if (!files.accept(order)) {
-                return Verdict.no("its volume has no replayed backup for this order, perhaps because of another restore");
+                return Verdict.no(
+                        "its volume has no replayed backup for this order, perhaps because of another restore");
             }
             begin(order);
             return Verdict.yes("restarts with the restored data");
@@ -90,7 +102,9 @@ files.forget(); // it was down, and has joined like any member with outdated dat
     }
 
     /** Deletes a replayed backup that was not confirmed. */
-    public void discard() throws IOException { files.discard(); }
+    public void discard() throws IOException {
+        files.discard();
+    }
 
     /** What the program that reads backups needs to know of this member. It holds no secret. */
     public Map<String, Object> programContext() throws IOException {
@@ -99,10 +113,23 @@ files.forget(); // it was down, and has joined like any member with outdated dat
         String host = ports.loopback(0).getAddress().getHostAddress();
         List<String> ensembles = new ArrayList<>(member.predecessors());
         ensembles.add(MemberBackup.ensemble(member.status()).value());
-        return Map.of("settings", settings.backup().variables(), "heapBytes", ReplayMemory.available(), "volume", settings.data().toString(), "ensembles", ensembles,
-                "client", host + ":" + ports.clients().getPort(), "control", host + ":" + settings.topology().ports().control());
+        return Map.of(
+                "settings",
+                settings.backup().variables(),
+                "heapBytes",
+                ReplayMemory.available(),
+                "volume",
+                settings.data().toString(),
+                "ensembles",
+                ensembles,
+                "client",
+                host + ":" + ports.clients().getPort(),
+                "control",
+                host + ":" + settings.topology().ports().control());
     }
 
     @Override
-    public synchronized void close() { watching.ifPresent(Loop::close); }
+    public synchronized void close() {
+        watching.ifPresent(Loop::close);
+    }
 }

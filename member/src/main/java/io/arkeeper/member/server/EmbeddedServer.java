@@ -1,7 +1,5 @@
 package io.arkeeper.member.server;
 
-import org.apache.zookeeper.server.quorum.GuardedLeader;
-import java.util.List;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
@@ -20,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,6 +29,7 @@ import org.apache.zookeeper.server.PurgeTxnLog;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.auth.ProviderRegistry;
+import org.apache.zookeeper.server.quorum.GuardedLeader;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
 import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
@@ -61,7 +61,7 @@ public final class EmbeddedServer {
     private final Main main = new Main();
     private volatile GuardedPeer peer;
     private volatile boolean stopped;
-private boolean purges = true;
+    private boolean purges = true;
     private volatile Optional<IOException> writeFailure = Optional.empty();
 
     /**
@@ -119,7 +119,9 @@ private boolean purges = true;
         ProviderRegistry.initialize(); // with those of this file, whatever was asked for in this process before
         DatadirCleanupManager purge = new DatadirCleanupManager(
                 config.getDataDir(), config.getDataLogDir(), config.getSnapRetainCount(), config.getPurgeInterval());
-        if (purges) { purge.start(); }
+        if (purges) {
+            purge.start();
+        }
         try {
             main.runFromConfig(config);
         } catch (BindException e) {
@@ -138,7 +140,9 @@ private boolean purges = true;
                                     .isPresent()); // ZooKeeper reports some damage as an unexpected error
             throw unreadable ? unreadable(config, e) : e;
         } finally {
-            if (purges) { purge.shutdown(); }
+            if (purges) {
+                purge.shutdown();
+            }
             if (peer != null) {
                 peer.shutdown(); // where the start failed, its ports are bound already
             }
@@ -264,19 +268,28 @@ private boolean purges = true;
     }
 
     /** Switches ZooKeeper's own purge off. Call it before {@link #run()}. */
-public void leavePurgeToCaller() { purges = false; }
+    public void leavePurgeToCaller() {
+        purges = false;
+    }
 
-/** Empty unless this server leads and serves. */
-public Optional<LeaderTerm> term() {
-return Optional.ofNullable(peer).map(running -> running.leader).filter(GuardedLeader.class::isInstance).<LeaderTerm>map(leader -> new EmbeddedTerm((GuardedLeader) leader, clients)).filter(LeaderTerm::leads);
-}
+    /** Empty unless this server leads and serves. */
+    public Optional<LeaderTerm> term() {
+        return Optional.ofNullable(peer)
+                .map(running -> running.leader)
+                .filter(GuardedLeader.class::isInstance)
+                .<LeaderTerm>map(leader -> new EmbeddedTerm((GuardedLeader) leader, clients))
+                .filter(LeaderTerm::leads);
+    }
 
-/** See {@link LeaderTerm#predecessors()}. */
-public List<String> predecessors() {
-return Optional.ofNullable(peer).map(QuorumPeer::getActiveServer).map(EmbeddedTerm::predecessors).orElse(List.of());
-}
+    /** See {@link LeaderTerm#predecessors()}. */
+    public List<String> predecessors() {
+        return Optional.ofNullable(peer)
+                .map(QuorumPeer::getActiveServer)
+                .map(EmbeddedTerm::predecessors)
+                .orElse(List.of());
+    }
 
-/** Whether this server leads and serves. */
+    /** Whether this server leads and serves. */
     public boolean leads() {
         GuardedPeer running = peer;
         return running != null

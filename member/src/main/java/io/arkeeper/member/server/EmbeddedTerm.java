@@ -1,5 +1,7 @@
 package io.arkeeper.member.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.member.database.ReplayedTree;
 import io.arkeeper.member.database.TreeExport;
 import java.io.IOException;
@@ -12,40 +14,57 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.quorum.GuardedLeader;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** The term of the embedded server. */
 record EmbeddedTerm(GuardedLeader leader, ZooKeeperServer server, InetSocketAddress clients) implements LeaderTerm {
-EmbeddedTerm(GuardedLeader leader, InetSocketAddress clients) { this(leader, leader.server(), clients); }
-
-
-    @Override
-    public boolean leads() { return server.isRunning(); }
+    EmbeddedTerm(GuardedLeader leader, InetSocketAddress clients) {
+        this(leader, leader.server(), clients);
+    }
 
     @Override
-    public long committed() { return leader.committed(); }
+    public boolean leads() {
+        return server.isRunning();
+    }
+
+    @Override
+    public long committed() {
+        return leader.committed();
+    }
 
     @Override
     public long barrier() throws IOException, InterruptedException {
-        requireLeading(); try (ZooKeeper client = new LocalAdminSession(clients).open()) {
+        requireLeading();
+        try (ZooKeeper client = new LocalAdminSession(clients).open()) {
             client.multi(List.of(Op.check("/", -1)));
             long applied = server.getLastProcessedZxid();
             requireLeading(); // again, because a server that shuts down applies its proposals too
-return applied;
+            return applied;
         } catch (KeeperException | IOException e) {
-            throw new IOException("the leader cannot commit a transaction (%s); run 'arkeeper doctor'".formatted(e.getMessage()), e);
+            throw new IOException(
+                    "the leader cannot commit a transaction (%s); run 'arkeeper doctor'".formatted(e.getMessage()), e);
         }
     }
 
     @Override
-    public TreeExport export() { return new TreeExport(server.getZKDatabase().getDataTree()); }
-
-    @Override
-    public List<String> predecessors() { return predecessors(server); }
-
-    static List<String> predecessors(ZooKeeperServer server) {
-        return Optional.ofNullable(server.getZKDatabase().getNode(ReplayedTree.PREDECESSORS)).map(DataNode::getData)
-                .map(data -> List.of(new String(data, UTF_8).split(" "))).orElse(List.of());
+    public TreeExport export() {
+        return new TreeExport(server.getZKDatabase().getDataTree());
     }
 
-private void requireLeading() throws IOException { if (!leads()) { throw new IOException("this member no longer leads"); } }
+    @Override
+    public List<String> predecessors() {
+        return predecessors(server);
+    }
+
+    static List<String> predecessors(ZooKeeperServer server) {
+        return Optional.ofNullable(server.getZKDatabase().getNode(ReplayedTree.PREDECESSORS))
+                .map(DataNode::getData)
+                .map(data -> List.of(new String(data, UTF_8).split(" ")))
+                .orElse(List.of());
+    }
+
+    private void requireLeading() throws IOException {
+        if (!leads()) {
+            throw new IOException("this member no longer leads");
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.member.server;
 import io.arkeeper.member.database.TreeExport;
 import java.io.IOException;
 import java.util.List;
+
 /** One period in which this server leads, as far as a backup needs it. */
 public interface LeaderTerm {
 

@@ -81,7 +81,8 @@ final class SettingsReaderTest {
                         MemberOptions.read(new MemberProperties(Map.of())),
                         Optional.empty(),
                         NO_AUTHENTICATION,
-                        GracePeriod.DEFAULT, BackupSettings.read(Map.of())));
+                        GracePeriod.DEFAULT,
+                        BackupSettings.read(Map.of())));
     }
 
     /** A value of the chart with a {@code memberKey} in its schema. */
@@ -212,7 +213,8 @@ final class SettingsReaderTest {
                         settings.options(),
                         Optional.empty(),
                         NO_AUTHENTICATION,
-                        GracePeriod.DEFAULT, BackupSettings.read(Map.of())));
+                        GracePeriod.DEFAULT,
+                        BackupSettings.read(Map.of())));
     }
 
     @Test

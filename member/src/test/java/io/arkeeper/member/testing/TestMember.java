@@ -1,6 +1,5 @@
 package io.arkeeper.member.testing;
 
-import io.arkeeper.member.config.BackupSettings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +13,7 @@ import io.arkeeper.core.membership.MembershipStep.Change;
 import io.arkeeper.core.membership.Scale;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.config.AuthSettings;
+import io.arkeeper.member.config.BackupSettings;
 import io.arkeeper.member.config.MemberOptions;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.TlsSettings;
@@ -82,7 +82,8 @@ public final class TestMember implements AutoCloseable {
                 MemberOptions.read(given),
                 Optional.empty(),
                 NO_AUTHENTICATION,
-                GracePeriod.DEFAULT, BackupSettings.read(Map.of()));
+                GracePeriod.DEFAULT,
+                BackupSettings.read(Map.of()));
     }
 
     private static MemberSettings with(
@@ -103,7 +104,9 @@ public final class TestMember implements AutoCloseable {
                 bindAddress,
                 settings.options(),
                 tls,
-                auth, grace, settings.backup());
+                auth,
+                grace,
+                settings.backup());
     }
 
     /** The same with the transaction log on a volume of its own. */
@@ -151,11 +154,23 @@ public final class TestMember implements AutoCloseable {
     }
 
     /** The same with a backup in a folder. */
-public static MemberSettings withBackup(MemberSettings settings, Path folder) {
-return new MemberSettings(settings.identity(), settings.topology(), settings.zooCfg(), settings.data(), settings.txnLog(), settings.config(), settings.bindAddress(), settings.options(), settings.tls(), settings.auth(), settings.grace(), BackupSettings.read(Map.of("ARKEEPER_BACKUP_TARGET", "file://" + folder)));
-}
+    public static MemberSettings withBackup(MemberSettings settings, Path folder) {
+        return new MemberSettings(
+                settings.identity(),
+                settings.topology(),
+                settings.zooCfg(),
+                settings.data(),
+                settings.txnLog(),
+                settings.config(),
+                settings.bindAddress(),
+                settings.options(),
+                settings.tls(),
+                settings.auth(),
+                settings.grace(),
+                BackupSettings.read(Map.of("ARKEEPER_BACKUP_TARGET", "file://" + folder)));
+    }
 
-/** The same with TLS. */
+    /** The same with TLS. */
     public static MemberSettings withTls(MemberSettings settings, TlsSettings tls) {
         return with(
                 settings,

@@ -33,8 +33,14 @@ final class Ensemble implements AutoCloseable {
      * @param heap as {@code -Xmx} takes it
      * @param tls for clients and between servers
      * @param options for the JVM of members
+     * @param environment of members without TLS
      */
-    record Setup(Path home, Path provider, String heap, boolean tls, List<String> options) {}
+    record Setup(
+            Path home, Path provider, String heap, boolean tls, List<String> options, Map<String, String> environment) {
+        Setup(Path home, Path provider, String heap, boolean tls, List<String> options) {
+            this(home, provider, heap, tls, options, Map.of());
+        }
+    }
 
     private static final int SERVERS = 3;
 
@@ -79,7 +85,7 @@ final class Ensemble implements AutoCloseable {
                 commands.member(
                         subnet,
                         ordinal,
-                        setup.tls() ? certificates.environment() : Map.of(),
+                        setup.tls() ? certificates.environment() : setup.environment(),
                         setup.options().toArray(String[]::new));
         };
     }

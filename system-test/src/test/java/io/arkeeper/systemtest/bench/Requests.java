@@ -46,7 +46,7 @@ final class Requests {
     }
 
     private final Workload workload;
-    private final byte[] data;
+    private final RandomData data;
     private final ConcurrentLinkedQueue<Long> nanos = new ConcurrentLinkedQueue<>();
     private final AtomicInteger underWay = new AtomicInteger();
     private final ConcurrentLinkedQueue<Code> failures = new ConcurrentLinkedQueue<>();
@@ -54,7 +54,7 @@ final class Requests {
 
     private Requests(Workload workload) {
         this.workload = workload;
-        this.data = new byte[workload.bytes()];
+        this.data = new RandomData(workload.bytes());
     }
 
     /** Makes the znodes that {@link #send} writes and reads: one for each session, and the children to list. */
@@ -106,7 +106,7 @@ final class Requests {
         long start = System.nanoTime();
         underWay.incrementAndGet();
         if (ThreadLocalRandom.current().nextDouble() >= workload.reads()) {
-            session.setData(path, data, -1, (code, _, _, _) -> answered(session, path, code, start), null);
+            session.setData(path, data.next(), -1, (code, _, _, _) -> answered(session, path, code, start), null);
         } else if (workload.children() > 0) {
             session.getChildren(PARENT, false, (code, _, _, _, _) -> answered(session, path, code, start), null);
         } else {

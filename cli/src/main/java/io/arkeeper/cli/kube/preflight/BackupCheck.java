@@ -1,45 +1,73 @@
 package io.arkeeper.cli.kube.preflight;
 
-import java.util.function.Function;
-import io.arkeeper.cli.local.release.Tree;
-import io.arkeeper.core.backup.BackupTarget;
-import java.util.List;
-import io.arkeeper.cli.kube.RenderedManifest;
-import java.util.Locale;
 import io.arkeeper.cli.kube.Cluster;
 import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.backup.BackupTarget;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
 /** Checks the Secrets and the volume claim of the backup. No pod starts while one of them is missing. */
 public record BackupCheck(Cluster cluster, String namespace) {
-private static final String SUBJECT = "backup";
+    private static final String SUBJECT = "backup";
 
-/** One check for each of them. */
-public List<Check> of(RenderedManifest manifest) {
-Tree set = manifest.statefulSet().orElseThrow().tree("spec");
-List<Check> checks = new ArrayList<>();
-for (Tree volume : set.tree("template").tree("spec").trees("volumes")) {
-switch (volume.requiredText("name")) {
-case "backup-s3" -> checks.add(secret(volume, BackupTarget.Bucket.CREDENTIALS));
-case "backup-keys" -> checks.add(secret(volume, List.of("key")));
-case "backup-folder" -> checks.add(claim(volume, set.number("replicas", 1)));
-default -> {}
-} }
-return checks; }
+    /** One check for each of them. */
+    public List<Check> of(RenderedManifest manifest) {
+        Tree set = manifest.statefulSet().orElseThrow().tree("spec");
+        List<Check> checks = new ArrayList<>();
+        for (Tree volume : set.tree("template").tree("spec").trees("volumes")) {
+            switch (volume.requiredText("name")) {
+                case "backup-s3" -> checks.add(secret(volume, BackupTarget.Bucket.CREDENTIALS));
+                case "backup-keys" -> checks.add(secret(volume, List.of("key")));
+                case "backup-folder" -> checks.add(claim(volume, set.number("replicas", 1)));
+                default -> {}
+            }
+        }
+        return checks;
+    }
 
-private Check secret(Tree volume, List<String> keys) {
-String name = volume.tree("secret").requiredText("secretName");
-String needed = String.join(" and ", keys);
-return check("Secret", name, secret -> secret.tree("data").keys().containsAll(keys) ? new Check.Ok(SUBJECT, "Secret %s has %s".formatted(name, needed)) : new Check.Fail(SUBJECT, "Secret %s has the entries %s, expected %s; create it again".formatted(name, secret.tree("data").keys(), needed))); }
+    private Check secret(Tree volume, List<String> keys) {
+        String name = volume.tree("secret").requiredText("secretName");
+        String needed = String.join(" and ", keys);
+        return check(
+                "Secret",
+                name,
+                secret -> secret.tree("data").keys().containsAll(keys)
+                        ? new Check.Ok(SUBJECT, "Secret %s has %s".formatted(name, needed))
+                        : new Check.Fail(
+                                SUBJECT,
+                                "Secret %s has the entries %s, expected %s; create it again"
+                                        .formatted(name, secret.tree("data").keys(), needed)));
+    }
 
-private Check claim(Tree volume, int servers) {
-String name = volume.tree("persistentVolumeClaim").requiredText("claimName");
-return check("PersistentVolumeClaim", name, claim -> servers == 1 || claim.tree("spec").texts("accessModes").contains("ReadWriteMany") ? new Check.Ok(SUBJECT, "all voters can mount the claim " + name) : new Check.Warn(SUBJECT, "the claim %s is not ReadWriteMany, so members start on one node only; use a shared volume, or S3".formatted(name))); }
+    private Check claim(Tree volume, int servers) {
+        String name = volume.tree("persistentVolumeClaim").requiredText("claimName");
+        return check(
+                "PersistentVolumeClaim",
+                name,
+                claim -> servers == 1 || claim.tree("spec").texts("accessModes").contains("ReadWriteMany")
+                        ? new Check.Ok(SUBJECT, "all voters can mount the claim " + name)
+                        : new Check.Warn(
+                                SUBJECT,
+                                "the claim %s is not ReadWriteMany, so members start on one node only; use a shared volume, or S3"
+                                        .formatted(name)));
+    }
 
-private Check check(String kind, String name, Function<Tree, Check> judge) {
-try {
-return cluster.get("/api/v1/namespaces/%s/%ss/%s".formatted(namespace, kind.toLowerCase(Locale.ROOT), name)).map(judge)
-.orElseGet(() -> new Check.Fail(SUBJECT, "there is no %s %s, and members wait for it; create it first".formatted(kind, name)));
-} catch (ClusterFailure e) {
-if (e.kind() != ClusterFailure.Kind.FORBIDDEN) { throw e; }
-return new Check.Warn(SUBJECT, "you may not read %s %s, so it cannot be checked".formatted(kind, name)); } }
+    private Check check(String kind, String name, Function<Tree, Check> judge) {
+        try {
+            return cluster.get("/api/v1/namespaces/%s/%ss/%s".formatted(namespace, kind.toLowerCase(Locale.ROOT), name))
+                    .map(judge)
+                    .orElseGet(() -> new Check.Fail(
+                            SUBJECT,
+                            "there is no %s %s, and members wait for it; create it first".formatted(kind, name)));
+        } catch (ClusterFailure e) {
+            if (e.kind() != ClusterFailure.Kind.FORBIDDEN) {
+                throw e;
+            }
+            return new Check.Warn(SUBJECT, "you may not read %s %s, so it cannot be checked".formatted(kind, name));
+        }
+    }
 }

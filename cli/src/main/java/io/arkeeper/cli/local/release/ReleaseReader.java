@@ -24,9 +24,8 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * pod that a process cannot follow are refused.
  */
 public final class ReleaseReader {
-/** The claim for a backup's folder. Nothing is mounted for it: a process uses the machine's folder of that path. */
-public static final String THIS_MACHINE = "this-machine";
-
+    /** The claim for a backup's folder. Nothing is mounted for it: a process uses the machine's folder of that path. */
+    public static final String THIS_MACHINE = "this-machine";
 
     private final Map<String, List<Tree>> objects = new LinkedHashMap<>();
 
@@ -185,7 +184,8 @@ public static final String THIS_MACHINE = "this-machine";
         if (volume.has("configMap")) {
             return new VolumeSource.ConfigMapFiles(volume.tree("configMap").requiredText("name"));
         }
-        if (volume.has("emptyDir") || volume.tree("persistentVolumeClaim").text("claimName").equals(Optional.of(THIS_MACHINE))) {
+        if (volume.has("emptyDir")
+                || volume.tree("persistentVolumeClaim").text("claimName").equals(Optional.of(THIS_MACHINE))) {
             return new VolumeSource.EmptyDirectory();
         }
         throw new UnusableContent("%s is of the kind %s, which local runs do not support"

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+
 /**
  * A backup in a store. The names say everything that is needed to plan a restore, so there is no index to rewrite.
  *
@@ -45,20 +46,30 @@ public final class Archive {
 
     /** Makes no request yet. */
     public static Archive at(BackupTarget target, Optional<S3Settings> s3, Keys keys) {
-        ObjectStore store = switch (target) {
-            case BackupTarget.Folder(String path) -> new FolderStore(Path.of(path));
-            case BackupTarget.Bucket bucket -> new S3Store(bucket, s3.orElseThrow(() -> new InvalidSetting(
-                    "%s needs a server; set backup.s3.endpoint and backup.s3.existingSecret".formatted(bucket))), S3_TIMEOUT);
-        };
+        ObjectStore store =
+                switch (target) {
+                    case BackupTarget.Folder(String path) -> new FolderStore(Path.of(path));
+                    case BackupTarget.Bucket bucket ->
+                        new S3Store(
+                                bucket,
+                                s3.orElseThrow(() -> new InvalidSetting(
+                                        "%s needs a server; set backup.s3.endpoint and backup.s3.existingSecret"
+                                                .formatted(bucket))),
+                                S3_TIMEOUT);
+                };
         return new Archive(store, keys);
     }
 
     /** The oldest first. */
     public List<TimelineId> timelines() throws IOException {
-        return store.list(ROOT).stream().flatMap(name -> TimelineId.parse(name).stream()).toList();
+        return store.list(ROOT).stream()
+                .flatMap(name -> TimelineId.parse(name).stream())
+                .toList();
     }
 
-    public Optional<TimelineId> newestTimeline() throws IOException { return timelines().reversed().stream().findFirst(); }
+    public Optional<TimelineId> newestTimeline() throws IOException {
+        return timelines().reversed().stream().findFirst();
+    }
 
     public TimelineFiles files(TimelineId timeline) {
         return new TimelineFiles(store, envelope, timeline, ROOT + timeline.name() + "/");
@@ -71,24 +82,32 @@ public final class Archive {
      */
     public Catalog catalog() throws IOException {
         if (store.list("").contains("v2")) {
-            throw new InvalidSetting("%s holds a backup of format 2, expected 1; use the version of Arkeeper that wrote it".formatted(store));
+            throw new InvalidSetting(
+                    "%s holds a backup of format 2, expected 1; use the version of Arkeeper that wrote it"
+                            .formatted(store));
         }
         List<Timeline> timelines = new ArrayList<>();
         for (TimelineId id : timelines()) {
             timelines.add(files(id).list(0));
         }
         if (timelines.isEmpty()) {
-            throw new InvalidSetting("%s holds no backup, expected a folder v1 with timelines in it; check the name, and 'arkeeper status'".formatted(store));
+            throw new InvalidSetting(
+                    "%s holds no backup, expected a folder v1 with timelines in it; check the name, and 'arkeeper status'"
+                            .formatted(store));
         }
         return new Catalog(timelines);
     }
 
     /** The oldest first. */
     public List<Verification> verifications() throws IOException {
-        return store.list(VERIFIED).stream().flatMap(name -> Verification.parse(name).stream()).toList();
+        return store.list(VERIFIED).stream()
+                .flatMap(name -> Verification.parse(name).stream())
+                .toList();
     }
 
-    public void add(Verification verification) throws IOException { store.create(VERIFIED + verification.name(), new byte[0]); }
+    public void add(Verification verification) throws IOException {
+        store.create(VERIFIED + verification.name(), new byte[0]);
+    }
 
     /** Deletes what no moment from this time on needs, see {@link Retention}. */
     public void keepFrom(Instant time) throws IOException {
@@ -106,11 +125,16 @@ public final class Archive {
             }
         }
         files(oldest.get().timeline()).deleteBefore(oldest.get().snapshot().start());
-        for (Verification old : verifications().reversed().stream().skip(1).filter(each -> each.at().isBefore(time)).toList()) {
+        for (Verification old : verifications().reversed().stream()
+                .skip(1)
+                .filter(each -> each.at().isBefore(time))
+                .toList()) {
             store.delete(VERIFIED + old.name());
         }
     }
 
     @Override
-    public String toString() { return store.toString(); }
+    public String toString() {
+        return store.toString();
+    }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+
 /** AES-256-GCM for the blocks of one file. Each file has a key of its own, so the block's number can be the nonce. */
 final class BlockCipher {
 
@@ -37,7 +38,15 @@ final class BlockCipher {
             if (cipher == null) {
                 cipher = Cipher.getInstance("AES/GCM/NoPadding");
             }
-            cipher.init(mode, key.get(), new GCMParameterSpec(TAG_BITS, ByteBuffer.allocate(NONCE_BYTES).putLong(0).putInt(number++).array()));
+            cipher.init(
+                    mode,
+                    key.get(),
+                    new GCMParameterSpec(
+                            TAG_BITS,
+                            ByteBuffer.allocate(NONCE_BYTES)
+                                    .putLong(0)
+                                    .putInt(number++)
+                                    .array()));
             cipher.doFinal(block, out);
         } catch (GeneralSecurityException e) {
             throw new IOException(e.getMessage(), e);

@@ -1,6 +1,7 @@
 package io.arkeeper.member.backup.archive;
 
 import java.io.IOException;
+
 /** A file of the backup is missing or is not what was written. */
 public final class DamagedBackup extends IOException {
 
@@ -8,10 +9,13 @@ public final class DamagedBackup extends IOException {
 
     public DamagedBackup(String what) {
         super(("the backup is damaged: %s. Copy it again if it is a copy, or restore an earlier moment with --at;"
-                + " if the ensemble is healthy, run 'arkeeper backup now'").formatted(what));
+                        + " if the ensemble is healthy, run 'arkeeper backup now'")
+                .formatted(what));
         this.what = what;
     }
 
     /** The damage without the advice. */
-    String what() { return what; }
+    String what() {
+        return what;
+    }
 }

@@ -1,5 +1,7 @@
 package io.arkeeper.member.backup.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -10,7 +12,7 @@ import java.util.zip.CRC32C;
 import javax.crypto.Cipher;
 import org.xerial.snappy.Snappy;
 import org.xerial.snappy.SnappyError;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * Compresses, encrypts and checksums one file. Checksum and key depend on the file's name, so a file under another name
  * counts as damaged.
@@ -37,7 +39,9 @@ final class Envelope {
     private final SecureRandom random = new SecureRandom();
     private ByteBuffer out = ByteBuffer.allocate(0); // kept, because large arrays cause garbage collections
 
-    Envelope(Keys keys) { this.keys = keys; }
+    Envelope(Keys keys) {
+        this.keys = keys;
+    }
 
     /** Its native library does not load from a /tmp that is mounted noexec. */
     private static boolean hasSnappy() {
@@ -48,7 +52,6 @@ final class Envelope {
         }
     }
 
-    
     synchronized byte[] seal(String name, byte[] content, int length) throws IOException {
         Optional<byte[]> key = keys.current();
         int most = HEADER_BYTES + (length / BLOCK_BYTES + 1) * LONGEST_BLOCK;
@@ -56,12 +59,19 @@ final class Envelope {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         int flags = (HAS_SNAPPY ? COMPRESSED : 0) | (key.isPresent() ? ENCRYPTED : 0);
-        out.putInt(MAGIC).put(FORMAT).put((byte) flags).putInt(length).putLong(key.map(Keys::id).orElse(0L)).put(salt);
+        out.putInt(MAGIC)
+                .put(FORMAT)
+                .put((byte) flags)
+                .putInt(length)
+                .putLong(key.map(Keys::id).orElse(0L))
+                .put(salt);
         BlockCipher cipher = new BlockCipher(Cipher.ENCRYPT_MODE, key, context(name, bytes()));
         byte[] block = new byte[LONGEST_BLOCK];
         for (int at = 0; at < length; at += BLOCK_BYTES) {
             int size = Math.min(BLOCK_BYTES, length - at);
-            ByteBuffer packed = HAS_SNAPPY ? ByteBuffer.wrap(block, 0, Snappy.compress(content, at, size, block, 0)) : ByteBuffer.wrap(content, at, size);
+            ByteBuffer packed = HAS_SNAPPY
+                    ? ByteBuffer.wrap(block, 0, Snappy.compress(content, at, size, block, 0))
+                    : ByteBuffer.wrap(content, at, size);
             int start = out.putInt(0).position();
             cipher.next(packed, out);
             out.putInt(start - Integer.BYTES, out.position() - start);
@@ -71,12 +81,17 @@ final class Envelope {
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // allocated here
-    private byte[] bytes() { return out.array(); }
+    private byte[] bytes() {
+        return out.array();
+    }
 
     byte[] open(String name, byte[] sealed) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(sealed);
         int end = sealed.length - Integer.BYTES;
-        if (end < HEADER_BYTES || in.getInt(end) != checksum(name, sealed, end) || in.getInt() != MAGIC || in.get() != FORMAT) {
+        if (end < HEADER_BYTES
+                || in.getInt(end) != checksum(name, sealed, end)
+                || in.getInt() != MAGIC
+                || in.get() != FORMAT) {
             throw new DamagedBackup("the checksum of %s does not match".formatted(name));
         }
         int flags = in.get();
@@ -87,13 +102,18 @@ final class Envelope {
             throw new IOException("Snappy's library cannot be loaded; mount /tmp writable and without noexec");
         }
         try {
-            return content(in.position(HEADER_BYTES).limit(end), length, compressed, new BlockCipher(Cipher.DECRYPT_MODE, key, context(name, sealed)));
+            return content(
+                    in.position(HEADER_BYTES).limit(end),
+                    length,
+                    compressed,
+                    new BlockCipher(Cipher.DECRYPT_MODE, key, context(name, sealed)));
         } catch (IOException | RuntimeException e) {
             throw new DamagedBackup("%s was changed after it was written (%s)".formatted(name, e.getMessage()));
         }
     }
 
-    private static byte[] content(ByteBuffer in, int length, boolean compressed, BlockCipher cipher) throws IOException {
+    private static byte[] content(ByteBuffer in, int length, boolean compressed, BlockCipher cipher)
+            throws IOException {
         byte[] content = new byte[length];
         byte[] block = new byte[LONGEST_BLOCK];
         for (int at = 0; at < length; at += BLOCK_BYTES) {
@@ -115,7 +135,9 @@ final class Envelope {
         return content;
     }
 
-    private static String context(String name, byte[] sealed) { return HexFormat.of().formatHex(sealed, 0, HEADER_BYTES) + name; }
+    private static String context(String name, byte[] sealed) {
+        return HexFormat.of().formatHex(sealed, 0, HEADER_BYTES) + name;
+    }
 
     private static int checksum(String name, byte[] bytes, int length) {
         CRC32C sum = new CRC32C();

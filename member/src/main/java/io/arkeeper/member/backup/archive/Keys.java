@@ -1,5 +1,7 @@
 package io.arkeeper.member.backup.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.core.backup.BackupKey;
 import io.arkeeper.member.backup.store.Hashes;
 import io.arkeeper.member.backup.store.SecretText;
@@ -9,11 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** The encryption keys: the Secret's entry {@code key} encrypts, and all its entries decrypt. */
 public final class Keys {
-
-    
 
     private final Optional<Path> secret;
     private final List<String> further;
@@ -31,7 +31,8 @@ public final class Keys {
         }
         String key = SecretText.entries(secret.get()).getOrDefault("key", "");
         if (!BackupKey.isUsable(key)) {
-            throw new IOException(BackupKey.refusal("the entry 'key' in the Secret of backup.encryption.existingSecret"));
+            throw new IOException(
+                    BackupKey.refusal("the entry 'key' in the Secret of backup.encryption.existingSecret"));
         }
         return Optional.of(key.getBytes(UTF_8));
     }
@@ -41,10 +42,18 @@ public final class Keys {
         if (secret.isPresent()) {
             all.addAll(SecretText.entries(secret.get()).values());
         }
-        return all.stream().filter(BackupKey::isUsable).map(key -> key.getBytes(UTF_8)).filter(key -> id(key) == id).findFirst()
-                .orElseThrow(() -> new IOException(("the backup is encrypted with a key (id %016x) that is not here; give it with --key-file,"
-                        + " or add it to the Secret of backup.encryption.existingSecret").formatted(id)));
+        return all.stream()
+                .filter(BackupKey::isUsable)
+                .map(key -> key.getBytes(UTF_8))
+                .filter(key -> id(key) == id)
+                .findFirst()
+                .orElseThrow(() -> new IOException(
+                        ("the backup is encrypted with a key (id %016x) that is not here; give it with --key-file,"
+                                        + " or add it to the Secret of backup.encryption.existingSecret")
+                                .formatted(id)));
     }
 
-    static long id(byte[] key) { return ByteBuffer.wrap(Hashes.hmac(key, "key id")).getLong(); }
+    static long id(byte[] key) {
+        return ByteBuffer.wrap(Hashes.hmac(key, "key id")).getLong();
+    }
 }

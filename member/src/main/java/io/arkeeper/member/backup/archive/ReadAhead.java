@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+
 /** Reads files in their order, and some in advance: a day's log has many small files, and each request takes its time. */
 final class ReadAhead extends InputStream {
 
@@ -22,7 +23,9 @@ final class ReadAhead extends InputStream {
     private final Deque<Future<byte[]>> pending = new ArrayDeque<>();
     private ByteBuffer current = ByteBuffer.allocate(0);
 
-    ReadAhead(Stream<Callable<byte[]>> files) { this.files = files.iterator(); }
+    ReadAhead(Stream<Callable<byte[]>> files) {
+        this.files = files.iterator();
+    }
 
     /** The next file as a whole; empty after the last. */
     Optional<byte[]> next() throws IOException {
@@ -32,7 +35,9 @@ final class ReadAhead extends InputStream {
             pending.add(read);
         }
         try {
-            return pending.isEmpty() ? Optional.empty() : Optional.of(pending.remove().get());
+            return pending.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(pending.remove().get());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;
@@ -52,7 +57,9 @@ final class ReadAhead extends InputStream {
     }
 
     @Override
-    public int read() throws IOException { return hasBytes() ? Byte.toUnsignedInt(current.get()) : -1; }
+    public int read() throws IOException {
+        return hasBytes() ? Byte.toUnsignedInt(current.get()) : -1;
+    }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {

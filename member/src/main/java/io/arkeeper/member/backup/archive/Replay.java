@@ -17,6 +17,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+
 /** The tree of one moment without ephemeral nodes: a snapshot and the transactions after it, checked by their digests. */
 public final class Replay {
 
@@ -33,7 +34,8 @@ public final class Replay {
         this.snapshot = snapshot;
         this.moment = moment;
         this.reached = new Position(snapshot.start(), Instant.EPOCH);
-        this.tree = new ReplayedTree(new ReadAhead(IntStream.rangeClosed(0, snapshot.parts()).mapToObj(part -> () -> files.read(snapshot, part))));
+        this.tree = new ReplayedTree(new ReadAhead(
+                IntStream.rangeClosed(0, snapshot.parts()).mapToObj(part -> () -> files.read(snapshot, part))));
         List<LogPiece> chain = timeline.chain(snapshot);
         ReadAhead pieces = new ReadAhead(chain.stream().map(piece -> () -> files.read(piece)));
         for (LogPiece piece : chain) {
@@ -42,7 +44,8 @@ public final class Replay {
             }
         }
         if (moment instanceof Moment.AtZxid(long zxid) && zxid != reached.zxid() && Zxid.counter(zxid) > 0) {
-            throw new InvalidSetting("no transaction %s was committed; the one before it is %s".formatted(moment, reached));
+            throw new InvalidSetting(
+                    "no transaction %s was committed; the one before it is %s".formatted(moment, reached));
         }
         tree.endSessions(reached.zxid());
     }
@@ -57,7 +60,8 @@ public final class Replay {
         for (Iterator<ArchivedSnapshot> snapshots = source.snapshots().iterator(); ; ) {
             ArchivedSnapshot snapshot = snapshots.next();
             try {
-                say.accept("replaying %s from the snapshot of %s".formatted(archive, snapshot.end().time()));
+                say.accept("replaying %s from the snapshot of %s"
+                        .formatted(archive, snapshot.end().time()));
                 return new Replay(archive, source.timeline(), snapshot, moment);
             } catch (DamagedBackup e) {
                 if (!snapshots.hasNext()) {
@@ -100,21 +104,31 @@ public final class Replay {
             return;
         }
         if (digest == ReplayedTree.Digest.DIFFERS) {
-            throw damaged("after transaction %s, the tree does not have the digest that the leader logged".formatted(Zxid.text(transaction.zxid())));
+            throw damaged("after transaction %s, the tree does not have the digest that the leader logged"
+                    .formatted(Zxid.text(transaction.zxid())));
         }
         digests++;
     }
 
     private DamagedBackup damaged(String what) {
-        return new DamagedBackup(reached.zxid() < snapshot.end().zxid() ? what : "%s; it is good up to %s".formatted(what, reached));
+        return new DamagedBackup(
+                reached.zxid() < snapshot.end().zxid() ? what : "%s; it is good up to %s".formatted(what, reached));
     }
 
-    public ReplayedTree tree() { return tree; }
+    public ReplayedTree tree() {
+        return tree;
+    }
 
-    public Position reached() { return reached; }
+    public Position reached() {
+        return reached;
+    }
 
     public String sentence() {
-        return "%s znodes at %s: %s transactions replayed, %s".formatted(tree.znodes(), reached, transactions,
-                digests == 0 ? "no digest compared because the log has none" : digests + " digests match");
+        return "%s znodes at %s: %s transactions replayed, %s"
+                .formatted(
+                        tree.znodes(),
+                        reached,
+                        transactions,
+                        digests == 0 ? "no digest compared because the log has none" : digests + " digests match");
     }
 }

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * The files of one timeline.
  *
@@ -43,11 +44,15 @@ public final class TimelineFiles {
         this.snapshots = folder + "snapshots/";
     }
 
-    public TimelineId id() { return id; }
+    public TimelineId id() {
+        return id;
+    }
 
     /** The oldest first. */
     public List<ArchivedSnapshot> snapshots() throws IOException {
-        return store.list(snapshots).stream().flatMap(name -> ArchivedSnapshot.parse(name).stream()).toList();
+        return store.list(snapshots).stream()
+                .flatMap(name -> ArchivedSnapshot.parse(name).stream())
+                .toList();
     }
 
     /** All snapshots, and at least the pieces after a transaction. */
@@ -67,30 +72,45 @@ public final class TimelineFiles {
         int earlier = (int) folders.stream().filter(folder -> folder <= zxid).count();
         List<LogPiece> pieces = new ArrayList<>();
         // the newest first, so that pieces that arrive meanwhile cannot look like a gap
-        for (long folder : folders.subList(Math.max(0, earlier - 2), folders.size()).reversed()) {
-            store.list(log + name(folder)).forEach(file -> LogPiece.parse(name(folder) + file).ifPresent(pieces::add));
+        for (long folder :
+                folders.subList(Math.max(0, earlier - 2), folders.size()).reversed()) {
+            store.list(log + name(folder))
+                    .forEach(file -> LogPiece.parse(name(folder) + file).ifPresent(pieces::add));
         }
         return pieces;
     }
 
     private List<Long> folders(String parent) throws IOException {
-        return store.list(parent).stream().filter(name -> name.matches("[0-7][0-9a-f]{15}")).map(HexFormat::fromHexDigitsToLong).toList();
+        return store.list(parent).stream()
+                .filter(name -> name.matches("[0-7][0-9a-f]{15}"))
+                .map(HexFormat::fromHexDigitsToLong)
+                .toList();
     }
 
-    private static String name(long folder) { return HexFormat.of().toHexDigits(folder) + "/"; }
+    private static String name(long folder) {
+        return HexFormat.of().toHexDigits(folder) + "/";
+    }
 
-    public void add(LogPiece piece, ByteSink records) throws IOException { create(log + piece.name(), records); }
+    public void add(LogPiece piece, ByteSink records) throws IOException {
+        create(log + piece.name(), records);
+    }
 
-    public void add(ArchivedSnapshot snapshot, ByteSink acls) throws IOException { create(snapshots + snapshot.name(), acls); }
+    public void add(ArchivedSnapshot snapshot, ByteSink acls) throws IOException {
+        create(snapshots + snapshot.name(), acls);
+    }
 
     /** @param number from 1 */
-    public void addZnodes(long start, int number, ByteSink part) throws IOException { create(znodes + name(start) + number, part); }
+    public void addZnodes(long start, int number, ByteSink part) throws IOException {
+        create(znodes + name(start) + number, part);
+    }
 
     private void create(String name, ByteSink content) throws IOException {
         store.create(name, envelope.seal(name, content.array(), content.size()));
     }
 
-    public byte[] read(LogPiece piece) throws IOException { return content(log + piece.name()); }
+    public byte[] read(LogPiece piece) throws IOException {
+        return content(log + piece.name());
+    }
 
     /** @param number 0 for the ACLs, then the parts */
     public byte[] read(ArchivedSnapshot snapshot, int number) throws IOException {
@@ -110,7 +130,8 @@ public final class TimelineFiles {
 
     /** Snapshots go first, so that an interruption leaves none that lacks its files. */
     void deleteBefore(long start) throws IOException {
-        for (ArchivedSnapshot snapshot : snapshots().stream().filter(each -> each.start() < start).toList()) {
+        for (ArchivedSnapshot snapshot :
+                snapshots().stream().filter(each -> each.start() < start).toList()) {
             store.delete(snapshots + snapshot.name());
         }
         for (long folder : folders(znodes).stream().filter(each -> each < start).toList()) {
@@ -119,7 +140,10 @@ public final class TimelineFiles {
         for (long folder : folders(log).stream().filter(each -> each < start).toList()) {
             for (String file : store.list(log + name(folder))) {
                 // an unfinished file has no zxid, and goes with the timeline
-                if (LogPiece.parse(name(folder) + file).map(piece -> piece.last().zxid()).orElse(Long.MAX_VALUE) <= start) {
+                if (LogPiece.parse(name(folder) + file)
+                                .map(piece -> piece.last().zxid())
+                                .orElse(Long.MAX_VALUE)
+                        <= start) {
                     store.delete(log + name(folder) + file);
                 }
             }

@@ -21,13 +21,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** Carries out one request, see {@link ProgramLine}. */
 public final class BackupProgram {
 
     private BackupProgram() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(ch.qos.logback.classic.Level.OFF);
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
+                .setLevel(ch.qos.logback.classic.Level.OFF);
         System.setProperty("jute.maxbuffer", Integer.toString(1 << 28)); // for long lists of children
         run(System.in, System.out);
         System.exit(0);
@@ -36,7 +38,8 @@ public final class BackupProgram {
     static void run(InputStream in, OutputStream out) throws InterruptedException {
         Dialogue dialogue = new Dialogue(in, out);
         try {
-            ProgramRequest request = new ProgramRequest(JSON.std.mapFrom(dialogue.receive().text()));
+            ProgramRequest request =
+                    new ProgramRequest(JSON.std.mapFrom(dialogue.receive().text()));
             dialogue.send(ProgramLine.Kind.RESULT, JSON.std.asString(carryOut(request, dialogue)));
         } catch (InvalidSetting e) {
             dialogue.send(ProgramLine.Kind.REFUSED, e.getMessage());
@@ -45,14 +48,21 @@ public final class BackupProgram {
         } catch (IOException e) {
             dialogue.send(ProgramLine.Kind.FAILED, String.valueOf(e.getMessage()));
         } catch (OutOfMemoryError e) {
-            dialogue.send(ProgramLine.Kind.FAILED, ("the backup does not fit into the %s of heap that a replay gets beside the member; set heap as"
-                    + " large as the data need, and give the pod memory for twice that").formatted(new DataSize(Runtime.getRuntime().maxMemory())));
+            dialogue.send(
+                    ProgramLine.Kind.FAILED,
+                    ("the backup does not fit into the %s of heap that a replay gets beside the member; set heap as"
+                                    + " large as the data need, and give the pod memory for twice that")
+                            .formatted(new DataSize(Runtime.getRuntime().maxMemory())));
         } catch (RuntimeException e) {
-            dialogue.send(ProgramLine.Kind.FAILED, "this is a bug in Arkeeper; please report it: %s at %s".formatted(e, Arrays.toString(e.getStackTrace())));
+            dialogue.send(
+                    ProgramLine.Kind.FAILED,
+                    "this is a bug in Arkeeper; please report it: %s at %s"
+                            .formatted(e, Arrays.toString(e.getStackTrace())));
         }
     }
 
-    private static Map<String, Object> carryOut(ProgramRequest request, Dialogue dialogue) throws IOException, InterruptedException {
+    private static Map<String, Object> carryOut(ProgramRequest request, Dialogue dialogue)
+            throws IOException, InterruptedException {
         Archive archive = request.archive(dialogue);
         String task = request.required("task");
         return switch (task) {
@@ -60,7 +70,8 @@ public final class BackupProgram {
             case "verify" -> new VerifyTask(archive, dialogue).run(request);
             case "prepare" -> new PrepareTask(archive, dialogue).run(request);
             case "path" -> new PathTask(archive, dialogue).run(request);
-            default -> throw new InvalidSetting("the image does not know the task '%s'; upgrade the release".formatted(task));
+            default ->
+                throw new InvalidSetting("the image does not know the task '%s'; upgrade the release".formatted(task));
         };
     }
 
@@ -81,8 +92,10 @@ public final class BackupProgram {
             }
         }
         Map<String, Object> fields = new TreeMap<>(Map.of("target", archive.toString(), "ranges", ranges));
-        archive.verifications().reversed().stream().findFirst().ifPresent(last ->
-                fields.put("verification", new TreeMap<>(Map.of("at", last.at().toString(), "passed", last.passed()))));
+        archive.verifications().reversed().stream()
+                .findFirst()
+                .ifPresent(last -> fields.put(
+                        "verification", new TreeMap<>(Map.of("at", last.at().toString(), "passed", last.passed()))));
         return fields;
     }
 }

@@ -1,5 +1,7 @@
 package io.arkeeper.member.backup.program;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.core.backup.ProgramLine;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** The program's end of the lines of {@link ProgramLine}. */
 final class Dialogue {
 
@@ -28,23 +30,32 @@ final class Dialogue {
         this.out = new PrintStream(out, true, UTF_8);
     }
 
-    void send(ProgramLine.Kind kind, String text) { out.print(new ProgramLine(kind, text).line()); }
+    void send(ProgramLine.Kind kind, String text) {
+        out.print(new ProgramLine(kind, text).line());
+    }
 
-    void say(String text) { send(ProgramLine.Kind.SAY, text); }
+    void say(String text) {
+        send(ProgramLine.Kind.SAY, text);
+    }
 
     /** Empty where the answer is no. */
     synchronized Optional<String> ask(ProgramLine.Kind kind, String text) throws IOException {
         send(kind, text);
-        return Optional.of(receive()).filter(answer -> answer.kind() == ProgramLine.Kind.OK).map(ProgramLine::text);
+        return Optional.of(receive())
+                .filter(answer -> answer.kind() == ProgramLine.Kind.OK)
+                .map(ProgramLine::text);
     }
 
     ProgramLine receive() throws IOException {
         FutureTask<String> line = new FutureTask<>(in::readLine);
         Thread.ofPlatform().daemon().start(line);
         try {
-            return Optional.ofNullable(line.get(TO_ANSWER.toSeconds(), TimeUnit.SECONDS)).flatMap(ProgramLine::parse).orElseThrow(() -> new IOException("the command has ended"));
+            return Optional.ofNullable(line.get(TO_ANSWER.toSeconds(), TimeUnit.SECONDS))
+                    .flatMap(ProgramLine::parse)
+                    .orElseThrow(() -> new IOException("the command has ended"));
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
-            throw new IOException("the command did not answer within %d minutes; run it again".formatted(TO_ANSWER.toMinutes()), e);
+            throw new IOException(
+                    "the command did not answer within %d minutes; run it again".formatted(TO_ANSWER.toMinutes()), e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.arkeeper.member.backup.program;
 
-import org.apache.zookeeper.data.ACL;
 /**
  * One request of {@code restore --path}.
  *
@@ -10,13 +9,21 @@ record PathChange(Kind kind, String path, int number) {
 
     /** In the order in which they are made; deletions come first because of quotas. */
     enum Kind {
-        DELETE("delete"), CREATE("create"), DATA("set the data of"), ACL("set the ACL of"), SEQUENCE("advance the sequence counter of");
+        DELETE("delete"),
+        CREATE("create"),
+        DATA("set the data of"),
+        ACL("set the ACL of"),
+        SEQUENCE("advance the sequence counter of");
 
         private final String words;
 
-        Kind(String words) { this.words = words; }
+        Kind(String words) {
+            this.words = words;
+        }
     }
 
     @Override
-    public String toString() { return kind.words + " " + path; }
+    public String toString() {
+        return kind.words + " " + path;
+    }
 }

@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
+
 /** Finds the changes that make a subtree of a running ensemble equal to a backup. Ephemeral nodes and their parents stay. */
 final class PathComparison {
 
@@ -30,12 +30,15 @@ final class PathComparison {
     }
 
     /** @param path exists in the backup */
-    static List<PathChange> changes(ReplayedTree backup, ZooKeeper live, String path) throws KeeperException, InterruptedException {
+    static List<PathChange> changes(ReplayedTree backup, ZooKeeper live, String path)
+            throws KeeperException, InterruptedException {
         PathComparison comparison = new PathComparison(backup, live);
         live.sync(path, (_, _, _) -> {}, null); // later requests of this session wait for it
         comparison.compareParents(path);
         comparison.compare(path);
-        return comparison.changes.stream().sorted(Comparator.comparing(PathChange::kind)).toList();
+        return comparison.changes.stream()
+                .sorted(Comparator.comparing(PathChange::kind))
+                .toList();
     }
 
     private void compareParents(String path) throws KeeperException, InterruptedException {
@@ -94,7 +97,8 @@ final class PathComparison {
 
     private void createChildren(String path, Set<String> present, int sequence) {
         Set<String> wanted = backup.znode(path).orElseThrow().children();
-        List<String> missing = wanted.stream().filter(name -> !present.contains(name)).sorted().toList();
+        List<String> missing =
+                wanted.stream().filter(name -> !present.contains(name)).sorted().toList();
         missing.forEach(name -> create(child(path, name)));
         compareSequence(path, wanted, sequence + missing.size());
     }
@@ -102,13 +106,22 @@ final class PathComparison {
     /** A parent that is created again counts from 0. Its new children would sort before the restored ones, then collide. */
     private void compareSequence(String path, Set<String> children, int sequence) {
         int issued = backup.znode(path).orElseThrow().sequence();
-        long highest = children.stream().map(SEQUENTIAL::matcher).filter(Matcher::matches)
-                .mapToLong(name -> Long.parseLong(name.group(1))).filter(number -> number < issued).max().orElse(-1);
+        long highest = children.stream()
+                .map(SEQUENTIAL::matcher)
+                .filter(Matcher::matches)
+                .mapToLong(name -> Long.parseLong(name.group(1)))
+                .filter(number -> number < issued)
+                .max()
+                .orElse(-1);
         addUnless(highest < sequence, PathChange.Kind.SEQUENCE, path, (int) highest + 1 - sequence);
     }
 
     /** The counter counts creations; the cversion that clients see counts deletions too. */
-    private static int sequence(Stat stat) { return (stat.getCversion() + stat.getNumChildren()) >>> 1; }
+    private static int sequence(Stat stat) {
+        return (stat.getCversion() + stat.getNumChildren()) >>> 1;
+    }
 
-    static String child(String parent, String name) { return parent.equals("/") ? parent + name : parent + "/" + name; }
+    static String child(String parent, String name) {
+        return parent.equals("/") ? parent + name : parent + "/" + name;
+    }
 }

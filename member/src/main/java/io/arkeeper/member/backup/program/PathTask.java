@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+
 /** {@code restore --path}: shows the differences, asks, and writes them as the superuser. */
 record PathTask(Archive archive, Dialogue dialogue) {
 
@@ -20,9 +21,15 @@ record PathTask(Archive archive, Dialogue dialogue) {
         Replay replay = Replay.to(request.moment(), archive, archive.catalog(), dialogue::say);
         dialogue.say(replay.sentence());
         if (replay.tree().znode(path).isEmpty()) {
-            throw new InvalidSetting("%s did not exist at %s, or was ephemeral; check the path, or choose an earlier moment with --at".formatted(path, replay.reached()));
+            throw new InvalidSetting(
+                    "%s did not exist at %s, or was ephemeral; check the path, or choose an earlier moment with --at"
+                            .formatted(path, replay.reached()));
         }
-        try (ZooKeeper live = SuperuserShell.session(request.required("user"), request.required("pod"), request.required("client"), request.required("control"))) {
+        try (ZooKeeper live = SuperuserShell.session(
+                request.required("user"),
+                request.required("pod"),
+                request.required("client"),
+                request.required("control"))) {
             List<PathChange> changes = PathComparison.changes(replay.tree(), live, path);
             boolean dryRun = request.isTrue("dryRun");
             show(changes, dryRun ? changes.size() : SHOWN);
@@ -33,16 +40,25 @@ record PathTask(Archive archive, Dialogue dialogue) {
             }
             return Map.of("changes", changes.size());
         } catch (KeeperException e) {
-            throw new IOException("the ensemble cannot be read (%s), nothing was changed; run the command again".formatted(e.getMessage()), e);
+            throw new IOException(
+                    "the ensemble cannot be read (%s), nothing was changed; run the command again"
+                            .formatted(e.getMessage()),
+                    e);
         }
     }
 
     private void write(PathWriter writer, List<PathChange> changes) throws IOException, InterruptedException {
         Map<PathChange, KeeperException.Code> refused = writer.write(changes);
         if (!refused.isEmpty()) {
-            show(refused.entrySet().stream().map(each -> "cannot %s: %s".formatted(each.getKey(), each.getValue())).toList(), SHOWN);
-            throw new IOException(("%d of %d changes were not made; a znode that a client changed meanwhile keeps that change."
-                    + " Run the command again to see what still differs").formatted(refused.size(), changes.size()));
+            show(
+                    refused.entrySet().stream()
+                            .map(each -> "cannot %s: %s".formatted(each.getKey(), each.getValue()))
+                            .toList(),
+                    SHOWN);
+            throw new IOException(
+                    ("%d of %d changes were not made; a znode that a client changed meanwhile keeps that change."
+                                    + " Run the command again to see what still differs")
+                            .formatted(refused.size(), changes.size()));
         }
     }
 

@@ -11,6 +11,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
+
 /** Sends changes in their order, several at a time. */
 final class PathWriter {
 
@@ -46,16 +47,25 @@ final class PathWriter {
         return refused;
     }
 
-    private ReplayedTree.Znode wanted(String path) { return backup.znode(path).orElseThrow(); }
+    private ReplayedTree.Znode wanted(String path) {
+        return backup.znode(path).orElseThrow();
+    }
 
-    private static Op create(String path, ReplayedTree.Znode znode) { return Op.create(path, znode.data(), znode.acl(), znode.mode(), znode.ttl()); }
+    private static Op create(String path, ReplayedTree.Znode znode) {
+        return Op.create(path, znode.data(), znode.acl(), znode.mode(), znode.ttl());
+    }
 
     /** Only the creation of a child advances the counter. The same transaction deletes it. */
     private void advance(PathChange change) throws InterruptedException {
         String child = PathComparison.child(change.path(), "arkeeper-restore");
-        List<Op> one = List.of(Op.create(child, null, wanted(change.path()).acl(), CreateMode.PERSISTENT), Op.delete(child, -1));
+        List<Op> one = List.of(
+                Op.create(child, null, wanted(change.path()).acl(), CreateMode.PERSISTENT), Op.delete(child, -1));
         for (int left = change.number(); left > 0 && !refused.containsKey(change); left -= NUMBERS_AT_ONCE) {
-            send(change, Collections.nCopies(Math.min(left, NUMBERS_AT_ONCE), one).stream().flatMap(List::stream).toList());
+            send(
+                    change,
+                    Collections.nCopies(Math.min(left, NUMBERS_AT_ONCE), one).stream()
+                            .flatMap(List::stream)
+                            .toList());
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+
 /** The first step of a restore: replays the backup into a snapshot on the member's volume, beside its database. */
 record PrepareTask(Archive archive, Dialogue dialogue) {
 
@@ -25,24 +26,36 @@ record PrepareTask(Archive archive, Dialogue dialogue) {
         dialogue.say(replay.sentence());
         EnsembleId ensemble = EnsembleId.random(new SecureRandom());
         long epoch = catalog.epochAfter(Long.parseLong(request.required("epoch")));
-        Set<String> predecessors = new TreeSet<>(request.texts("ensembles")); predecessors.addAll(request.texts("replaced"));
+        Set<String> predecessors = new TreeSet<>(request.texts("ensembles"));
+        predecessors.addAll(request.texts("replaced"));
         String owner = catalog.timelines().getLast().id().ensemble().value();
         if (request.isOwnTarget() && predecessors.add(owner)) {
-            dialogue.say("%s was written by ensemble %s. This ensemble takes it over; if that one still runs, its backup ends".formatted(archive, owner));
+            dialogue.say(
+                    "%s was written by ensemble %s. This ensemble takes it over; if that one still runs, its backup ends"
+                            .formatted(archive, owner));
         }
         RestoreFiles files = new RestoreFiles(new DiskPaths(Path.of(request.required("volume")), Optional.empty()));
         Path directory = files.prepare(ensemble);
         requireRoom(directory, replay.tree().snapshotBytes());
         replay.tree().save(directory, epoch, predecessors);
-        return Map.of("ensemble", ensemble.value(), "epoch", epoch, "moment", replay.reached().toString());
+        return Map.of(
+                "ensemble",
+                ensemble.value(),
+                "epoch",
+                epoch,
+                "moment",
+                replay.reached().toString());
     }
 
     /** The member must be able to start with it, and its present data stay on the volume. */
     private static void requireRoom(Path directory, long bytes) throws IOException {
         var volume = Files.getFileStore(directory);
-        if (!new DiskSpace(directory.toString(), volume.getUsableSpace() - bytes, volume.getTotalSpace()).mayStart(bytes).yes()) {
-            throw new IOException("the member's volume has %s free, expected more than twice the %s of the restored data; enlarge the volumes"
-                    .formatted(new DataSize(volume.getUsableSpace()), new DataSize(bytes)));
+        if (!new DiskSpace(directory.toString(), volume.getUsableSpace() - bytes, volume.getTotalSpace())
+                .mayStart(bytes)
+                .yes()) {
+            throw new IOException(
+                    "the member's volume has %s free, expected more than twice the %s of the restored data; enlarge the volumes"
+                            .formatted(new DataSize(volume.getUsableSpace()), new DataSize(bytes)));
         }
     }
 }

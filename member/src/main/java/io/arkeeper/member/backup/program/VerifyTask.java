@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+
 /** {@code backup verify}: replays the newest snapshot up to the newest transaction, and on request every older one. */
 record VerifyTask(Archive archive, Dialogue dialogue) {
 
@@ -28,7 +29,9 @@ record VerifyTask(Archive archive, Dialogue dialogue) {
         }
         if (request.isTrue("all")) {
             for (Timeline timeline : catalog.timelines()) {
-                verifyOlder(timeline, timeline.id().equals(catalog.timelines().getLast().id()));
+                verifyOlder(
+                        timeline,
+                        timeline.id().equals(catalog.timelines().getLast().id()));
             }
         }
         return Map.of("target", archive.toString());
@@ -37,7 +40,8 @@ record VerifyTask(Archive archive, Dialogue dialogue) {
     private void verifyNewest(Catalog catalog) throws IOException {
         Timeline newest = catalog.timelines().getLast();
         if (newest.snapshots().isEmpty()) {
-            throw new InvalidSetting("the newest timeline has no snapshot yet; run 'arkeeper backup now', or copy the whole folder again");
+            throw new InvalidSetting(
+                    "the newest timeline has no snapshot yet; run 'arkeeper backup now', or copy the whole folder again");
         }
         verify(newest, newest.snapshots().getLast(), newest.newestZxid());
     }
@@ -46,14 +50,18 @@ record VerifyTask(Archive archive, Dialogue dialogue) {
     private void verifyOlder(Timeline timeline, boolean isNewest) throws IOException {
         List<ArchivedSnapshot> snapshots = timeline.snapshots();
         for (int i = 0; i < snapshots.size() - (isNewest ? 1 : 0); i++) {
-            verify(timeline, snapshots.get(i), i + 1 < snapshots.size() ? snapshots.get(i + 1).end().zxid() : timeline.newestZxid());
+            verify(
+                    timeline,
+                    snapshots.get(i),
+                    i + 1 < snapshots.size() ? snapshots.get(i + 1).end().zxid() : timeline.newestZxid());
         }
     }
 
     private void verify(Timeline timeline, ArchivedSnapshot snapshot, long upTo) throws IOException {
         long reach = timeline.range(snapshot).map(range -> range.to().zxid()).orElse(snapshot.start());
         if (reach < Math.max(upTo, snapshot.end().zxid())) {
-            throw new DamagedBackup("transactions after %s are missing in %s".formatted(Zxid.text(reach), timeline.id().name()));
+            throw new DamagedBackup("transactions after %s are missing in %s"
+                    .formatted(Zxid.text(reach), timeline.id().name()));
         }
         dialogue.say(new Replay(archive, timeline, snapshot, new Moment.AtZxid(upTo)).sentence());
     }

@@ -18,12 +18,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+
 /** A folder that all members share. */
 public final class FolderStore implements ObjectStore {
 
     private final Path root;
 
-    public FolderStore(Path root) { this.root = root; }
+    public FolderStore(Path root) {
+        this.root = root;
+    }
 
     @Override
     public void create(String name, byte[] content) throws IOException {
@@ -46,7 +49,9 @@ public final class FolderStore implements ObjectStore {
     }
 
     private static void write(Path file, byte[] content) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+        try (FileChannel channel = FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")))) {
             Channels.newOutputStream(channel).write(content);
             channel.force(true);
@@ -101,12 +106,13 @@ public final class FolderStore implements ObjectStore {
     }
 
     private IOException failure(String done, IOException e) {
-        String reason = switch (e) {
-            case AccessDeniedException _ -> "Permission denied";
-            case NotDirectoryException _, FileAlreadyExistsException _ -> "Not a directory";
-            case FileSystemException system when system.getReason() != null -> system.getReason();
-            default -> String.valueOf(e.getMessage());
-        };
+        String reason =
+                switch (e) {
+                    case AccessDeniedException _ -> "Permission denied";
+                    case NotDirectoryException _, FileAlreadyExistsException _ -> "Not a directory";
+                    case FileSystemException system when system.getReason() != null -> system.getReason();
+                    default -> String.valueOf(e.getMessage());
+                };
         String advice = reason.contains("No space") || reason.contains("quota")
                 ? "enlarge its volume, or lower backup.retentionDays"
                 : "check that its volume is mounted, and that the members' user may read and write there";
@@ -114,5 +120,7 @@ public final class FolderStore implements ObjectStore {
     }
 
     @Override
-    public String toString() { return "file://" + root; }
+    public String toString() {
+        return "file://" + root;
+    }
 }

@@ -1,11 +1,13 @@
 package io.arkeeper.member.backup.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** Algorithms that every JDK has. */
 public final class Hashes {
 
@@ -24,7 +26,9 @@ public final class Hashes {
         }
     }
 
-    static String sha256(byte[] bytes) { return HexFormat.of().formatHex(digest("SHA-256", bytes)); }
+    static String sha256(byte[] bytes) {
+        return HexFormat.of().formatHex(digest("SHA-256", bytes));
+    }
 
     static byte[] digest(String algorithm, byte[] bytes) {
         try {

@@ -3,6 +3,7 @@ package io.arkeeper.member.backup.store;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+
 /** Files by names with slashes. The message of each {@link IOException} is a sentence for people. */
 public interface ObjectStore {
 

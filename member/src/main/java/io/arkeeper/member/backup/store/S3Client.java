@@ -1,6 +1,7 @@
 package io.arkeeper.member.backup.store;
 
-import java.net.http.HttpTimeoutException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.member.config.S3Settings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
@@ -26,7 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** Signed requests to one endpoint. It follows no redirect, uses no proxy, and has no credentials but the Secret's. */
 final class S3Client {
 
@@ -60,7 +62,8 @@ final class S3Client {
                     throw unanswered(e.getCause());
                 }
             }
-            LockSupport.parkNanos(BACK_OFF.multipliedBy((long) attempt * attempt).toNanos());
+            LockSupport.parkNanos(
+                    BACK_OFF.multipliedBy((long) attempt * attempt).toNanos());
         }
     }
 
@@ -71,7 +74,10 @@ final class S3Client {
             return new S3Response(response.statusCode(), response.body());
         } catch (TimeoutException e) {
             pending.cancel(true);
-            throw new IOException("%s did not answer within %d s; check the server's load and the network".formatted(settings.endpoint(), timeout.toSeconds()), e);
+            throw new IOException(
+                    "%s did not answer within %d s; check the server's load and the network"
+                            .formatted(settings.endpoint(), timeout.toSeconds()),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the request to %s was interrupted".formatted(settings.endpoint()), e);
@@ -79,36 +85,51 @@ final class S3Client {
     }
 
     private IOException unanswered(Throwable cause) {
-        String sentence = switch (cause) {
-            case SSLException _ -> "TLS with %s failed (%s); check the endpoint's name, and ca.crt in the Secret of backup.s3.existingSecret".formatted(settings.endpoint(), cause.getMessage());
-            case ConnectException _, HttpTimeoutException _ -> "%s cannot be reached; check backup.s3.endpoint, the server and the network policies".formatted(settings.endpoint());
-            default -> "the connection to %s was lost during a request; check the server and the network".formatted(settings.endpoint());
-        };
+        String sentence =
+                switch (cause) {
+                    case SSLException _ ->
+                        "TLS with %s failed (%s); check the endpoint's name, and ca.crt in the Secret of backup.s3.existingSecret"
+                                .formatted(settings.endpoint(), cause.getMessage());
+                    case ConnectException _, HttpTimeoutException _ ->
+                        "%s cannot be reached; check backup.s3.endpoint, the server and the network policies"
+                                .formatted(settings.endpoint());
+                    default ->
+                        "the connection to %s was lost during a request; check the server and the network"
+                                .formatted(settings.endpoint());
+                };
         return new IOException(sentence, cause);
     }
 
-    private HttpRequest signed(String method, URI uri, Map<String, String> given, byte[] body, Map<String, String> secret) throws IOException {
+    private HttpRequest signed(
+            String method, URI uri, Map<String, String> given, byte[] body, Map<String, String> secret)
+            throws IOException {
         Map<String, String> headers = new TreeMap<>(given);
         if (!secret.getOrDefault("AWS_SESSION_TOKEN", "").isEmpty()) {
             headers.put("x-amz-security-token", entry(secret, "AWS_SESSION_TOKEN"));
         }
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         new S3Signature(entry(secret, "AWS_ACCESS_KEY_ID"), entry(secret, "AWS_SECRET_ACCESS_KEY"), settings.region())
-                .headers(method, uri, headers, body, Instant.now()).forEach(request::header);
+                .headers(method, uri, headers, body, Instant.now())
+                .forEach(request::header);
         return request.build();
     }
 
     private static String entry(Map<String, String> secret, String key) throws IOException {
         String value = secret.getOrDefault(key, "");
         if (!value.matches("\\p{Print}+")) {
-            throw new IOException("the Secret of backup.s3.existingSecret has no %s with one line of ASCII text; add it".formatted(key));
+            throw new IOException("the Secret of backup.s3.existingSecret has no %s with one line of ASCII text; add it"
+                    .formatted(key));
         }
         return value;
     }
 
     private synchronized HttpClient client(String authorities) throws IOException {
         if (!byAuthorities.containsKey(authorities)) {
-            HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).connectTimeout(TO_CONNECT);
+            HttpClient.Builder client = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .proxy(HttpClient.Builder.NO_PROXY)
+                    .connectTimeout(TO_CONNECT);
             if (settings.endpoint().getScheme().equals("https")) {
                 client.sslContext(trusting(authorities));
             }
@@ -124,7 +145,8 @@ final class S3Client {
         try {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            for (var authority : CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(authorities.getBytes(UTF_8)))) {
+            for (var authority : CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(authorities.getBytes(UTF_8)))) {
                 trusted.setCertificateEntry("ca-" + trusted.size(), authority);
             }
             if (trusted.size() == 0) {
@@ -136,7 +158,10 @@ final class S3Client {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException("the Secret of backup.s3.existingSecret has no usable ca.crt (%s); add the CA of %s as PEM".formatted(e.getMessage(), settings.endpoint()), e);
+            throw new IOException(
+                    "the Secret of backup.s3.existingSecret has no usable ca.crt (%s); add the CA of %s as PEM"
+                            .formatted(e.getMessage(), settings.endpoint()),
+                    e);
         }
     }
 }

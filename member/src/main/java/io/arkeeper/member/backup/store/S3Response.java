@@ -13,6 +13,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
+
 /** A response of an S3 server, and what to do about an error. */
 final class S3Response {
 
@@ -24,12 +25,18 @@ final class S3Response {
         this.body = body;
     }
 
-    int status() { return status; }
+    int status() {
+        return status;
+    }
 
-    byte[] body() { return body; }
+    byte[] body() {
+        return body;
+    }
 
     /** 409 is the answer to one of two conditional writes at the same time. */
-    boolean isTemporary() { return Set.of(409, 429, 500, 502, 503, 504).contains(status); }
+    boolean isTemporary() {
+        return Set.of(409, 429, 500, 502, 503, 504).contains(status);
+    }
 
     /** Empty where the body is not XML, such as the error page of a proxy. */
     Optional<Document> xml() {
@@ -51,13 +58,16 @@ final class S3Response {
 
     /** S3's error code, or empty. */
     String code() {
-        return xml().flatMap(xml -> texts(xml, "Code").findFirst()).filter(code -> code.matches("[\\w.]{1,80}")).orElse("");
+        return xml().flatMap(xml -> texts(xml, "Code").findFirst())
+                .filter(code -> code.matches("[\\w.]{1,80}"))
+                .orElse("");
     }
 
     /** @param action the name of the request in a bucket policy */
     S3Response requireSuccess(BackupTarget target, String action) throws IOException {
         if (status / 100 != 2) {
-            throw new IOException("%s answers %s with HTTP %s; %s".formatted(target, action, (status + " " + code()).strip(), advice(action)));
+            throw new IOException("%s answers %s with HTTP %s; %s"
+                    .formatted(target, action, (status + " " + code()).strip(), advice(action)));
         }
         return this;
     }
@@ -65,10 +75,14 @@ final class S3Response {
     private String advice(String action) {
         return switch (code()) {
             case "NoSuchBucket" -> "create the bucket, or correct backup.target";
-            case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" -> "correct the credentials in the Secret of backup.s3.existingSecret";
+            case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" ->
+                "correct the credentials in the Secret of backup.s3.existingSecret";
             case "RequestTimeTooSkewed" -> "set the clocks of the node and the server";
-            case "AuthorizationHeaderMalformed", "PermanentRedirect", "TemporaryRedirect" -> "set backup.s3.region and backup.s3.endpoint to those of the bucket";
-            case String code when status == 507 || code.contains("Quota") -> "it is full: give the bucket more room, or lower backup.retentionDays";
+            case "AuthorizationHeaderMalformed", "PermanentRedirect", "TemporaryRedirect" ->
+                "set backup.s3.region and backup.s3.endpoint to those of the bucket";
+            case String code
+            when status == 507 || code.contains("Quota") ->
+                "it is full: give the bucket more room, or lower backup.retentionDays";
             case String _ when status == 401 || status == 403 -> "allow %s for these credentials".formatted(action);
             default -> "check backup.s3.endpoint and the server's log";
         };

@@ -1,5 +1,7 @@
 package io.arkeeper.member.backup.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Instant;
@@ -12,11 +14,12 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** AWS Signature Version 4 in the Authorization header, with the payload in a single chunk. */
 final class S3Signature {
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final String accessKey;
     private final String secretKey;
@@ -30,7 +33,10 @@ final class S3Signature {
 
     /** S3's UriEncode: only letters, digits and {@code -._~} stay. */
     static String encode(String text) {
-        return URLEncoder.encode(text, UTF_8).replace("+", "%20").replace("*", "%2A").replace("%7E", "~");
+        return URLEncoder.encode(text, UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 
     /**
@@ -45,15 +51,28 @@ final class S3Signature {
         SortedMap<String, String> headers = new TreeMap<>(given);
         headers.putAll(Map.of("host", uri.getRawAuthority(), "x-amz-content-sha256", payload, "x-amz-date", time));
         String names = String.join(";", headers.keySet());
-        String lines = headers.entrySet().stream().map(header -> header.getKey() + ":" + header.getValue() + "\n").collect(Collectors.joining());
-        String request = String.join("\n", method, uri.getRawPath(), Objects.requireNonNullElse(uri.getRawQuery(), ""), lines, names, payload);
+        String lines = headers.entrySet().stream()
+                .map(header -> header.getKey() + ":" + header.getValue() + "\n")
+                .collect(Collectors.joining());
+        String request = String.join(
+                "\n",
+                method,
+                uri.getRawPath(),
+                Objects.requireNonNullElse(uri.getRawQuery(), ""),
+                lines,
+                names,
+                payload);
         String scope = String.join("/", time.substring(0, 8), region, "s3", "aws4_request");
         byte[] key = ("AWS4" + secretKey).getBytes(UTF_8);
         for (String step : scope.split("/")) {
             key = Hashes.hmac(key, step);
         }
-        byte[] signature = Hashes.hmac(key, String.join("\n", "AWS4-HMAC-SHA256", time, scope, Hashes.sha256(request.getBytes(UTF_8))));
-        headers.put("authorization", "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s".formatted(accessKey, scope, names, HexFormat.of().formatHex(signature)));
+        byte[] signature = Hashes.hmac(
+                key, String.join("\n", "AWS4-HMAC-SHA256", time, scope, Hashes.sha256(request.getBytes(UTF_8))));
+        headers.put(
+                "authorization",
+                "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
+                        .formatted(accessKey, scope, names, HexFormat.of().formatHex(signature)));
         headers.remove("host");
         return headers;
     }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.w3c.dom.Document;
+
 /** A prefix in a bucket of an S3-compatible server: PutObject, GetObject, ListObjectsV2 and DeleteObject. */
 public final class S3Store implements ObjectStore {
 
@@ -47,7 +48,9 @@ public final class S3Store implements ObjectStore {
             return;
         }
         S3Response response = client.send("PUT", uri(name), headers, content);
-        if (conditional && (response.status() == NOT_IMPLEMENTED || (response.status() == 400 && response.code().equals("NotImplemented")))) {
+        if (conditional
+                && (response.status() == NOT_IMPLEMENTED
+                        || (response.status() == 400 && response.code().equals("NotImplemented")))) {
             hasConditionalWrites = false;
             create(name, content);
         } else if (response.status() != EXISTS) {
@@ -58,7 +61,9 @@ public final class S3Store implements ObjectStore {
     @Override
     public Optional<byte[]> read(String name) throws IOException {
         S3Response response = client.send("GET", uri(name), Map.of(), NO_BODY);
-        return isMissing(response) ? Optional.empty() : Optional.of(response.requireSuccess(bucket, "s3:GetObject").body());
+        return isMissing(response)
+                ? Optional.empty()
+                : Optional.of(response.requireSuccess(bucket, "s3:GetObject").body());
     }
 
     private static boolean isMissing(S3Response response) {
@@ -75,7 +80,9 @@ public final class S3Store implements ObjectStore {
             Stream.concat(S3Response.texts(page, "Key"), S3Response.texts(page, "Prefix"))
                     .filter(key -> key.startsWith(prefix) && !key.equals(prefix))
                     .forEach(key -> names.add(key.substring(prefix.length()).replace("/", "")));
-            next = S3Response.texts(page, "NextContinuationToken").filter(token -> !token.isEmpty()).findFirst();
+            next = S3Response.texts(page, "NextContinuationToken")
+                    .filter(token -> !token.isEmpty())
+                    .findFirst();
             if (next.isEmpty() && S3Response.texts(page, "IsTruncated").anyMatch("true"::equals)) {
                 throw noList();
             }
@@ -84,14 +91,19 @@ public final class S3Store implements ObjectStore {
     }
 
     private Document page(String prefix, Optional<String> token) throws IOException {
-        String query = token.map(text -> "continuation-token=" + S3Signature.encode(text) + "&").orElse("")
-                + "delimiter=%2F&list-type=2&prefix=" + S3Signature.encode(prefix);
-        return client.send("GET", URI.create(address + "/?" + query), Map.of(), NO_BODY).requireSuccess(bucket, "s3:ListBucket").xml()
-                .filter(xml -> xml.getDocumentElement().getTagName().equals("ListBucketResult")).orElseThrow(this::noList);
+        String query = token.map(text -> "continuation-token=" + S3Signature.encode(text) + "&")
+                        .orElse("") + "delimiter=%2F&list-type=2&prefix=" + S3Signature.encode(prefix);
+        return client.send("GET", URI.create(address + "/?" + query), Map.of(), NO_BODY)
+                .requireSuccess(bucket, "s3:ListBucket")
+                .xml()
+                .filter(xml -> xml.getDocumentElement().getTagName().equals("ListBucketResult"))
+                .orElseThrow(this::noList);
     }
 
     private IOException noList() {
-        return new IOException("%s does not answer ListObjectsV2 like an S3 server; set backup.s3.endpoint to the server's API, not to its console".formatted(address));
+        return new IOException(
+                "%s does not answer ListObjectsV2 like an S3 server; set backup.s3.endpoint to the server's API, not to its console"
+                        .formatted(address));
     }
 
     @Override
@@ -103,9 +115,12 @@ public final class S3Store implements ObjectStore {
     }
 
     private URI uri(String name) {
-        return URI.create(address + "/" + S3Signature.encode(bucket.prefix() + name).replace("%2F", "/"));
+        return URI.create(
+                address + "/" + S3Signature.encode(bucket.prefix() + name).replace("%2F", "/"));
     }
 
     @Override
-    public String toString() { return bucket.toString(); }
+    public String toString() {
+        return bucket.toString();
+    }
 }

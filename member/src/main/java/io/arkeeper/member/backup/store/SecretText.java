@@ -1,13 +1,14 @@
 package io.arkeeper.member.backup.store;
 
-import java.nio.charset.StandardCharsets;
 import io.arkeeper.member.MountedVolume;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 /** Entries of a mounted Secret, without the byte order mark and the line end that editors and shells add. */
 public final class SecretText {
 
@@ -18,7 +19,8 @@ public final class SecretText {
         try {
             return new MountedVolume(secret).read(SecretText::entriesIn);
         } catch (IOException e) {
-            throw new IOException("the Secret in %s cannot be read (%s); check the pod's volumes".formatted(secret, e), e);
+            throw new IOException(
+                    "the Secret in %s cannot be read (%s); check the pod's volumes".formatted(secret, e), e);
         }
     }
 
@@ -32,6 +34,10 @@ public final class SecretText {
         return entries;
     }
 
-/** ASCII in UTF-16, as PowerShell writes it, has a zero byte beside each character. */
-private static String ascii(byte[] bytes) { return new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("^(\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF)|\\x00", "").strip(); }
+    /** ASCII in UTF-16, as PowerShell writes it, has a zero byte beside each character. */
+    private static String ascii(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1)
+                .replaceAll("^(\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF)|\\x00", "")
+                .strip();
+    }
 }

@@ -1,6 +1,5 @@
 package org.apache.zookeeper.server.quorum;
 
-import org.apache.zookeeper.server.ZooKeeperServer;
 import io.arkeeper.member.admission.ConnectionFilter;
 import io.arkeeper.member.admission.FilteringServerSocket;
 import io.arkeeper.member.admission.QuorumMessageParser;
@@ -10,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,12 +59,16 @@ public final class GuardedLeader extends OrderedSyncLeader {
         }
     }
 
-    public ZooKeeperServer server() { return zk; }
+    public ZooKeeperServer server() {
+        return zk;
+    }
 
-/** The newest transaction that a quorum has acknowledged, or an earlier one: it takes no lock that writes need. */
-public long committed() { return lastCommitted; }
+    /** The newest transaction that a quorum has acknowledged, or an earlier one: it takes no lock that writes need. */
+    public long committed() {
+        return lastCommitted;
+    }
 
-private void beginToWait() {
+    private void beginToWait() {
         synchronized (lock) {
             waiting = Thread.currentThread();
         }

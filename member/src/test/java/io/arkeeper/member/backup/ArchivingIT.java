@@ -1,0 +1,275 @@
+package io.arkeeper.member.backup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.backup.Moment;
+import io.arkeeper.core.backup.Verification;
+import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Keys;
+import io.arkeeper.member.backup.archive.Replay;
+import io.arkeeper.member.backup.store.FolderStore;
+import io.arkeeper.member.config.BackupSettings;
+import io.arkeeper.testing.MountedSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What leaders put into the archive, one after another and under faults. */
+final class ArchivingIT {
+    private static final EnsembleId OWN = new EnsembleId("a".repeat(16));
+
+    @TempDir
+    private Path root;
+
+    @AutoClose
+    private TestLeader leader;
+
+    private Archive archive;
+    private LogShipper shipper;
+    private Upkeep upkeep;
+
+    @BeforeEach
+    void begin() throws Exception {
+        leader = new TestLeader(root);
+        archive = new Archive(new FolderStore(root.resolve("target")), new Keys(Optional.empty(), List.of()));
+        newTerm(OWN);
+        work();
+    }
+
+    private void newTerm(EnsembleId ensemble) {
+        shipper = new LogShipper(leader, ensemble, archive, leader.log(), leader);
+        upkeep = new Upkeep(shipper, archive, BackupSettings.read(Map.of()), new AtomicBoolean(), leader);
+    }
+
+    private void work() throws Exception {
+        shipper.ship();
+        upkeep.run();
+    }
+
+    private long restored(Moment moment) throws IOException {
+        return Replay.to(moment, archive, archive.catalog(), _ -> {}).reached().zxid();
+    }
+
+    private void assertComplete(int timelines) throws IOException {
+        assertThat(restored(new Moment.Latest())).isEqualTo(leader.committed());
+        assertThat(archive.timelines()).hasSize(timelines);
+    }
+
+    private List<Path> files(String part) throws IOException {
+        try (Stream<Path> files = Files.walk(root.resolve("target"))) {
+            return files.filter(
+                            file -> Files.isRegularFile(file) && file.toString().contains(part))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Test
+    void aProposalIsNotArchived() throws Exception {
+        leader.write();
+        leader.propose();
+        work();
+        assertComplete(1);
+    }
+
+    @Test
+    void theNextLeaderContinues_alsoIfTheFormerStillWrites() throws Exception {
+        LogShipper former = shipper;
+        leader.write();
+        newTerm(OWN);
+        work();
+        leader.write();
+        former.ship();
+        leader.roll();
+        leader.nextEpoch();
+        leader.write();
+        work();
+        assertComplete(1);
+    }
+
+    @Test
+    void aLeaderWhoseLogLacksTheEndOfAnEpoch_beginsATimeline() throws Exception {
+        leader.receiveCopy();
+        leader.nextEpoch();
+        leader.write();
+        newTerm(OWN);
+        work();
+        assertComplete(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 9})
+    void aLeaderThatWentBackInTime_beginsATimeline(int writes) throws Exception {
+        leader.close();
+        leader = new TestLeader(root.resolve("recovered"));
+        leader.pass(Duration.ofHours(1));
+        for (int i = 0; i < writes; i++) {
+            leader.write();
+        }
+        newTerm(OWN);
+        work();
+        assertComplete(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"51, 1", "49, 2"})
+    void afterHoursWithoutATarget_thereIsAGapOnlyIfTheVolumeWasHalfFull(int freePercent, int timelines)
+            throws Exception {
+        Path target = root.resolve("target");
+        Files.move(target, root.resolve("away"));
+        Files.createFile(target);
+        PostponedPurge purge = new PostponedPurge(leader.log(), 3, Duration.ZERO);
+        for (int hour = 0; hour < 6; hour++) {
+            leader.pass(Duration.ofHours(1));
+            leader.write();
+            leader.roll();
+            assertThatThrownBy(shipper::ship).hasMessageContaining("check that its volume is mounted");
+            purge.runIfDue(shipper.archived().orElseThrow().zxid(), List.of(new DiskSpace("data", freePercent, 100)));
+        }
+        assertThat(shipper.lag()).isGreaterThan(Duration.ofHours(6));
+
+        Files.delete(target);
+        Files.move(root.resolve("away"), target);
+        work();
+        assertComplete(timelines);
+        assertThat(shipper.lag()).isZero();
+    }
+
+    @Test
+    void aDeletedPieceIsNoticed_andASnapshotClosesTheGap() throws Exception {
+        leader.write();
+        work();
+        Files.delete(files("/log/").getFirst());
+        assertThatThrownBy(() -> assertComplete(1)).isInstanceOf(InvalidSetting.class);
+        leader.pass(Duration.ofHours(1));
+        work();
+        assertComplete(1);
+    }
+
+    @Test
+    void anEmptiedTargetIsFilledAgain() throws Exception {
+        Files.move(root.resolve("target"), root.resolve("away"));
+        work();
+        work();
+        assertComplete(1);
+    }
+
+    @Test
+    void aFailedVerificationCausesASnapshot() throws Exception {
+        Files.delete(files("/znodes/").getFirst());
+        leader.write();
+        archive.add(new Verification(leader.instant(), false));
+        work();
+        assertComplete(1);
+    }
+
+    @Test
+    void aDamagedSnapshotIsReplacedByTheOneBefore() throws Exception {
+        leader.pass(Duration.ofDays(1));
+        work();
+        Files.delete(files("/znodes/").getLast());
+        assertComplete(1);
+    }
+
+    @Test
+    void aTreeThatDiffersFromTheLeadersIsRefused() throws Exception {
+        leader.changeWithoutTransaction();
+        leader.write();
+        work();
+        assertThatThrownBy(() -> assertComplete(1))
+                .hasMessageContaining("the tree does not have the digest that the leader logged; it is good up to");
+    }
+
+    @Test
+    void anotherEnsembleChangesNothing() throws Exception {
+        List<Path> before = files("");
+        leader.write();
+        leader.pass(Duration.ofDays(30));
+        newTerm(new EnsembleId("b".repeat(16)));
+        assertThatThrownBy(shipper::ship).hasMessageContaining("holds the backup of ensemble " + OWN);
+        upkeep.run();
+        assertThat(files("")).isEqualTo(before);
+    }
+
+    @Test
+    void retentionKeepsEveryMomentOfItsPeriod_andLittleElse() throws Exception {
+        Random random = new Random(1);
+        NavigableMap<Instant, Long> writes = new TreeMap<>();
+        for (int step = 0; step < 40; step++) {
+            leader.pass(Duration.ofHours(step == 30 ? 500 : random.nextInt(30)));
+            if (step == 10) {
+                leader.receiveCopy();
+                newTerm(OWN);
+            }
+            work();
+            long zxid = leader.write();
+            writes.put(leader.instant(), zxid);
+            work();
+            for (var write :
+                    writes.tailMap(leader.instant().minus(Duration.ofDays(7))).entrySet()) {
+                assertThat(restored(new Moment.AtTime(write.getKey()))).isEqualTo(write.getValue());
+            }
+        }
+        assertThat(files("/snapshots/")).hasSizeBetween(2, 8).hasSameSizeAs(files("/znodes/"));
+        assertThat(files("/log/")).hasSizeLessThan(25);
+        archive.keepFrom(Instant.MAX);
+        assertComplete(1);
+    }
+
+    @Test
+    void theScheduledVerificationRecordsItsOutcome() throws Exception {
+        BackupSettings settings = BackupSettings.read(Map.of("ARKEEPER_BACKUP_TARGET", archive.toString()));
+        assertThat(settings.schedule().needsVerification(Optional.empty(), Instant.now()))
+                .isTrue();
+        new VerificationProcess(settings).run();
+        Optional<Verification> passed = Optional.of(archive.verifications().getLast());
+        assertThat(settings.schedule().needsVerification(passed, Instant.now())).isFalse();
+        assertThat(settings.schedule().needsVerification(passed, Instant.now().plus(Duration.ofDays(1))))
+                .isTrue();
+
+        Files.delete(files("/znodes/").getFirst());
+        assertThatThrownBy(new VerificationProcess(settings)::run).hasMessageContaining("/1 is missing");
+        assertThat(archive.verifications()).extracting(Verification::passed).containsExactly(true, false);
+    }
+
+    @Test
+    void aNewKeyEncrypts_andTheOldOneStillDecrypts() throws Exception {
+        MountedSecret secret = new MountedSecret(root.resolve("secret")).put(Map.of("key", "a".repeat(32)));
+        archive = new Archive(
+                new FolderStore(root.resolve("target")), new Keys(Optional.of(secret.directory()), List.of()));
+        newTerm(OWN);
+        leader.write();
+        work();
+        assertThat(files("/log/").getFirst()).content(ISO_8859_1).contains("anyone");
+        assertThat(files("/log/").getLast()).content(ISO_8859_1).doesNotContain("anyone");
+
+        secret.put(Map.of("key", "short"));
+        leader.write();
+        assertThatThrownBy(this::work).hasMessageContaining("is not one line of 32");
+        secret.put(Map.of("key", "b".repeat(32), "old", "a".repeat(32)));
+        work();
+        assertComplete(1);
+    }
+}

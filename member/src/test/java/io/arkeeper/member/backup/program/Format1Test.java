@@ -1,0 +1,108 @@
+package io.arkeeper.member.backup.program;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.backup.Moment;
+import io.arkeeper.core.backup.ProgramLine;
+import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Keys;
+import io.arkeeper.member.backup.archive.Replay;
+import io.arkeeper.member.backup.store.FolderStore;
+import io.arkeeper.member.database.ReplayedTree;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An encrypted backup that version 0.1.0 wrote. Every later version must read it, so it is never written again. */
+final class Format1Test {
+    private static final Path KEPT = Path.of("src/test/resources/backup-format-1");
+    private static final String KEY = "0123456789abcdef".repeat(2);
+
+    @TempDir
+    private Path copy;
+
+    private final List<Path> files = new ArrayList<>();
+
+    @BeforeEach
+    void copy() throws IOException {
+        try (Stream<Path> kept = Files.walk(KEPT)) {
+            for (Path file : kept.filter(Files::isRegularFile).sorted().toList()) {
+                Path target = copy.resolve(KEPT.relativize(file));
+                Files.createDirectories(target.getParent());
+                files.add(Files.copy(file, target));
+            }
+        }
+    }
+
+    /** The program's last line. */
+    private String verify(String key) throws Exception {
+        String request = JSON.std.asString(
+                Map.of("task", "verify", "all", true, "from", "file://" + copy, "keys", List.of(key)));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        BackupProgram.run(
+                new ByteArrayInputStream(new ProgramLine(ProgramLine.Kind.REQUEST, request)
+                        .line()
+                        .getBytes(UTF_8)),
+                out);
+        return out.toString(UTF_8).lines().toList().getLast();
+    }
+
+    @Test
+    void itIsRestored() throws Exception {
+        Archive archive = new Archive(new FolderStore(copy), new Keys(Optional.empty(), List.of(KEY)));
+        ReplayedTree tree = Replay.to(new Moment.Latest(), archive, archive.catalog(), _ -> {})
+                .tree();
+
+        ReplayedTree.Znode solr = tree.znode("/solr").orElseThrow();
+        assertThat(solr.data()).asString(UTF_8).isEqualTo("配置");
+        assertThat(solr.acl()).isEqualTo(ZooDefs.Ids.READ_ACL_UNSAFE);
+        assertThat(solr.children()).containsExactlyInAnyOrder("container", "ttl", "q0000000002");
+        assertThat(tree.znode("/solr/container").orElseThrow().mode()).isEqualTo(CreateMode.CONTAINER);
+        assertThat(tree.znode("/solr/ttl").orElseThrow().ttl()).isEqualTo(900_000);
+        assertThat(verify(KEY)).startsWith("RESULT");
+    }
+
+    @Test
+    void eachFileThatIsChangedCutOrSwappedIsNamed() throws Exception {
+        Random random = new Random(1);
+        assertThat(files).hasSizeGreaterThan(5);
+        for (Path file : files) {
+            byte[] good = Files.readAllBytes(file);
+            byte[] changed = good.clone();
+            changed[random.nextInt(good.length)] ^= 1;
+            byte[] other = Files.readAllBytes(files.get((files.indexOf(file) + 1) % files.size()));
+            for (byte[] damaged : List.of(changed, Arrays.copyOf(good, good.length / 2), new byte[0], other)) {
+                Files.write(file, damaged);
+                assertThat(verify(KEY))
+                        .startsWith("DAMAGED")
+                        .contains(copy.relativize(file).toString());
+            }
+            Files.write(file, good);
+        }
+    }
+
+    @Test
+    void aMissingPieceAnotherKeyAndANewerFormatAreToldApart() throws Exception {
+        assertThat(verify("x".repeat(32))).startsWith("FAILED the backup is encrypted with a key");
+        Files.delete(files.getFirst());
+        assertThat(verify(KEY)).matches("DAMAGED .* transactions after 0x\\w+ are missing .*");
+        Files.createDirectory(copy.resolve("v2"));
+        assertThat(verify(KEY)).startsWith("REFUSED").contains("format 2, expected 1");
+    }
+}

@@ -1,0 +1,106 @@
+package io.arkeeper.member.backup.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.arkeeper.core.backup.BackupTarget;
+import io.arkeeper.member.config.S3Settings;
+import io.arkeeper.member.testing.SmallDisk;
+import io.arkeeper.testing.MountedSecret;
+import io.arkeeper.testing.S3Server;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A folder and real S3-compatible servers behave alike. */
+final class StoresIT {
+    private static final byte[] FIRST = {1, 2, 3};
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void aFolder() throws IOException {
+        assertContract(new FolderStore(root));
+    }
+
+    @Test
+    void aFolderThatIsFullOrNone_saysSo_andKeepsNoHalfFile() throws Exception {
+        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "1m")) {
+            FolderStore store = new FolderStore(disk.root());
+            store.create("a", FIRST);
+            assertThatThrownBy(() -> store.create("b", new byte[2 << 20]))
+                    .hasMessageEndingWith(
+                            "(No space left on device); enlarge its volume, or lower backup.retentionDays");
+            assertThatThrownBy(() -> store.create("a/b", FIRST))
+                    .hasMessageContaining("(Not a directory); check that its volume is mounted");
+            assertThat(store.list("")).containsExactly("a");
+        }
+    }
+
+    @Test
+    void s3proxy() throws Exception {
+        try (S3Server server = new S3Server("s3proxy", root)) {
+            assertS3(server);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void minio_alsoWithSeveralPages() throws Exception {
+        try (S3Server server = new S3Server("minio", root)) {
+            assertS3(server);
+            ObjectStore store = store(server, "backups", S3Server.SECRET_KEY);
+            List<String> names =
+                    IntStream.range(1000, 2005).mapToObj(Integer::toString).toList();
+            for (String name : names) {
+                store.create("many/" + name, FIRST);
+            }
+            assertThat(store.list("many/")).isEqualTo(names);
+        }
+    }
+
+    private void assertS3(S3Server server) throws IOException {
+        assertContract(store(server, "backups", "\uFEFF" + S3Server.SECRET_KEY + "\r\n"));
+        assertThatThrownBy(() -> store(server, "backups", "wrong").list(""))
+                .hasMessageContaining("403 SignatureDoesNotMatch; correct the credentials");
+        assertThatThrownBy(() -> store(server, "missing", S3Server.SECRET_KEY).list(""))
+                .hasMessageContaining("404 NoSuchBucket; create the bucket");
+    }
+
+    private ObjectStore store(S3Server server, String bucket, String key) throws IOException {
+        MountedSecret secret = new MountedSecret(Files.createTempDirectory(root, "secret"))
+                .put(Map.of("AWS_ACCESS_KEY_ID", S3Server.ACCESS_KEY, "AWS_SECRET_ACCESS_KEY", key));
+        return new S3Store(
+                new BackupTarget.Bucket(bucket, "备份/a b+c&d=~%41/"),
+                new S3Settings(server.endpoint(), "us-east-1", true, secret.directory()),
+                Duration.ofMinutes(1));
+    }
+
+    private static void assertContract(ObjectStore store) throws IOException {
+        byte[] large = new byte[5 << 20];
+        new Random(1).nextBytes(large);
+        assertThat(store.list("v1/")).isEmpty();
+        store.create("v1/b/large", large);
+        store.create("v1/empty", new byte[0]);
+        store.create("v1/a", FIRST);
+        store.create("v1/a", new byte[] {4});
+
+        assertThat(store.list("v1/")).containsExactly("a", "b", "empty");
+        assertThat(store.read("v1/a").orElseThrow()).as("not overwritten").isEqualTo(FIRST);
+        assertThat(store.read("v1/b/large").orElseThrow()).isEqualTo(large);
+
+        store.delete("v1/a");
+        store.delete("v1/a");
+        assertThat(store.read("v1/a")).isEmpty();
+        assertThat(store.list("v1/")).containsExactly("b", "empty");
+    }
+}

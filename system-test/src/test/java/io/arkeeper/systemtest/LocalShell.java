@@ -1,0 +1,107 @@
+package io.arkeeper.systemtest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.arkeeper.cli.local.Instance;
+import io.arkeeper.cli.local.MemberReports;
+import io.arkeeper.cli.local.StateHome;
+import io.arkeeper.core.report.MemberReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.zookeeper.ZooKeeper;
+
+/**
+ * A user's shell with the command {@code arkeeper}, and the local ensemble that it starts.
+ *
+ * @param member the member's distribution
+ */
+public record LocalShell(Path directory, Path member) implements AutoCloseable {
+    public static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private static final String PROLOGUE = """
+            set -e
+            arkeeper() {
+                "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \\
+                    -Dcom.marcnuri.jkube-helm.skipRemoteJar=true "-Darkeeper.chart=$CHART" "-Darkeeper.member=$MEMBER" \\
+                    -cp "$CHART/../../cli/target/dist/lib/*" io.arkeeper.cli.Main "$@" <<<"${ANSWER:-y}"
+            }
+            """;
+
+    /** With members that start quickly. */
+    public LocalShell(Path directory) {
+        this(directory, QuickMember.DISTRIBUTION.home());
+    }
+
+    /** Each question is answered with {@code $ANSWER}, or yes. */
+    public Process begin(String script) throws IOException {
+        ProcessBuilder shell = new ProcessBuilder("bash", "-c", PROLOGUE + script)
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        shell.environment().remove("KUBECONFIG");
+        shell.environment()
+                .putAll(Map.of(
+                        "JAVA",
+                        System.getProperty("java.home") + "/bin/java",
+                        "CHART",
+                        System.getProperty("arkeeper.chart"),
+                        "MEMBER",
+                        member.toString(),
+                        "XDG_STATE_HOME",
+                        directory.toString()));
+        return shell.start();
+    }
+
+    /** Returns the output, and fails unless the script succeeds. */
+    public String run(String script) throws IOException {
+        return run(0, script);
+    }
+
+    public String run(int exitCode, String script) throws IOException {
+        Process process = begin(script);
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        System.out.printf("$ %s%n%s", script, output);
+        if (process.onExit().join().exitValue() != exitCode) {
+            throw new AssertionError("%s%nended with %d:%n%s".formatted(script, process.exitValue(), output));
+        }
+        return output;
+    }
+
+    /** Starts a small ensemble that archives to the folder {@code backup}, unless the options say otherwise. */
+    public void up(String options) throws IOException {
+        run("arkeeper up -d --timeout 300 --set heap=128M,backup.target=file://$PWD/backup " + options);
+    }
+
+    public Instance instance() {
+        return new StateHome(directory.resolve("arkeeper")).instance("myzk").orElseThrow();
+    }
+
+    /** Of the members that answer. */
+    public List<MemberReport> members() {
+        return instance().pods().stream()
+                .flatMap(pod -> MemberReports.ask(pod.address(), 8080, Duration.ofSeconds(2)).stream())
+                .toList();
+    }
+
+    public Optional<MemberReport> leader() {
+        return members().stream()
+                .filter(report -> report.ready() && report.role().equals("leader"))
+                .findFirst();
+    }
+
+    public static void kill(MemberReport member) {
+        member.pid().flatMap(ProcessHandle::of).ifPresent(ProcessHandle::destroyForcibly);
+    }
+
+    public ZooKeeper connect() throws IOException {
+        return new ZooKeeper(instance().connectString(), 40_000, _ -> {});
+    }
+
+    @Override
+    public void close() throws IOException {
+        run("arkeeper down --delete-data --yes");
+    }
+}

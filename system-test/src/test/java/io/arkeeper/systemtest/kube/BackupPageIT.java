@@ -1,0 +1,168 @@
+package io.arkeeper.systemtest.kube;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.systemtest.LocalShell;
+import io.arkeeper.testing.ManualPage;
+import io.arkeeper.testing.OtherPrograms;
+import io.arkeeper.testing.S3Server;
+import io.arkeeper.testing.TestAuthority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of docs/backup.md for a cluster, with MinIO behind TLS in a pod. */
+final class BackupPageIT {
+    private static final ManualPage PAGE = ManualPage.of("backup.md");
+    private static final int LARGE_ZNODES = 24; // several full files, which pass through the API server
+    private static final String LOCKED_DOWN = """
+            tls: {enabled: true}
+            networkPolicy: {enabled: true, egress: true}
+            """;
+
+    private final Cluster cluster = Cluster.require();
+
+    @TempDir
+    private Path directory;
+
+    private Instant moment = Instant.now();
+
+    @Test
+    void withS3() throws Exception {
+        try (Namespace first = cluster.namespace("backup");
+                Namespace second = cluster.namespace("backup-new")) {
+            first.install("myzk", Namespace.SMALL, LOCKED_DOWN);
+            String values =
+                    PAGE.text().split("```yaml\n")[1].split("```")[0].replace("s3.example.com", startMinio(first));
+            Files.writeString(directory.resolve("backup.yaml"), values);
+            follow("Back up to S3", first);
+            run("arkeeper zk -n zk -- create /solr then", first);
+            assertThat(follow("Check the backup", first)).contains("digests match", "Backup in s3://backups/zk/");
+            moment = Instant.now();
+
+            for (String restore : List.of("Restore one path", "Restore all data")) {
+                run("arkeeper zk -n zk -- set /solr later", first);
+                follow(restore, first);
+                assertThat(run("arkeeper zk -n zk -- get /solr", first)).contains("then");
+            }
+            assertThat(run("arkeeper backup now -n zk; arkeeper doctor -n zk", first))
+                    .contains("last verification")
+                    .doesNotContain("backup fails");
+
+            second.install("myzk", Namespace.SMALL, "servers: 1");
+            Files.writeString(directory.resolve("backup.yaml"), values.replace("backups/zk", "backups/new"));
+            follow("Back up to S3", second);
+            follow("Restore into a new ensemble", second);
+            assertThat(run("arkeeper backup now -n zk; arkeeper zk -n zk -- get /solr", second))
+                    .contains("then");
+        }
+    }
+
+    @Test
+    void withFolders() throws Exception {
+        writeALocalBackup();
+        try (Namespace namespace = cluster.namespace("backup-folder")) {
+            namespace.install("myzk", Namespace.SMALL, "servers: 1"); // so that any storage class has a claim for it
+            follow("Restore from a folder", namespace);
+            assertThat(run("arkeeper zk -n zk -- stat /large" + LARGE_ZNODES, namespace))
+                    .contains("dataLength = 1000000");
+
+            cluster.apply(namespace.name(), """
+                    apiVersion: v1
+                    kind: PersistentVolumeClaim
+                    metadata: {name: zk-backup}
+                    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                    """);
+            follow("Back up to a volume", namespace);
+            assertThat(run("arkeeper backup now -n zk; arkeeper backup verify -n zk", namespace))
+                    .contains("file:///backup is verified");
+        }
+    }
+
+    private void writeALocalBackup() throws Exception {
+        Files.writeString(directory.resolve("backup.key"), "k".repeat(32));
+        try (LocalShell shell = new LocalShell(directory)) {
+            shell.up("--set servers=1 --backup-key backup.key");
+            byte[] data = new byte[1_000_000];
+            new Random(1).nextBytes(data);
+            try (ZooKeeper client = shell.connect()) {
+                for (int i = 1; i <= LARGE_ZNODES; i++) {
+                    client.create("/large" + i, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                }
+            }
+            shell.run("arkeeper backup now");
+        }
+    }
+
+    /** In the members' image, because the nodes may have no other. Returns its host and port. */
+    private String startMinio(Namespace namespace) throws IOException {
+        cluster.apply(
+                namespace.name(), """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: s3, labels: {app: s3}}
+                spec:
+                  terminationGracePeriodSeconds: 0
+                  securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+                  containers:
+                    - name: s3
+                      image: "%s"
+                      workingDir: /tmp
+                      command: [sh, -c, "until [ -d data/backups ]; do sleep 1; done; exec ./minio server -S . data"]
+                      env:
+                        - {name: HOME, value: /tmp}
+                        - {name: MINIO_UPDATE, value: "off"}
+                        - {name: MINIO_BROWSER, value: "off"}
+                        - {name: MINIO_ROOT_USER, value: "%s"}
+                        - {name: MINIO_ROOT_PASSWORD, value: "%s"}
+                      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                """.formatted(namespace.image("myzk"), S3Server.ACCESS_KEY, S3Server.SECRET_KEY));
+        String host = "s3.%s.svc".formatted(namespace.name());
+        TestAuthority authority = new TestAuthority("Storage");
+        TestAuthority.Issued issued = authority.issue(host);
+        Files.writeString(directory.resolve("ca.crt"), authority.certificate());
+        Files.writeString(directory.resolve("public.crt"), issued.certificate());
+        Files.writeString(directory.resolve("private.key"), issued.key());
+        Files.createSymbolicLink(directory.resolve("minio"), OtherPrograms.require("minio"));
+        run("""
+                kubectl -n zk expose pod s3 --port 9000
+                kubectl -n zk wait --for=condition=Ready pod/s3 --timeout=5m
+                for file in minio public.crt private.key; do kubectl -n zk exec -i s3 -- sh -c "cat >$file" <$file; done
+                kubectl -n zk exec s3 -- sh -c 'chmod +x minio && mkdir -p data/backups'
+                """, namespace);
+        return host + ":9000";
+    }
+
+    private String follow(String heading, Namespace namespace) {
+        return PAGE.section("## " + heading).commands().stream()
+                .map(command -> run(command.replace("10 minutes ago", moment.toString()), namespace))
+                .collect(Collectors.joining());
+    }
+
+    private String run(String command, Namespace namespace) {
+        Program.Ended ended = Program.run(
+                List.of(
+                        "env",
+                        "-C",
+                        directory.toString(),
+                        "PATH=%s:%s".formatted(Path.of("..").toAbsolutePath(), System.getenv("PATH")),
+                        "AWS_ACCESS_KEY_ID=" + S3Server.ACCESS_KEY,
+                        "AWS_SECRET_ACCESS_KEY=" + S3Server.SECRET_KEY,
+                        "bash",
+                        "-ec",
+                        command.replace("-n zk", "-n " + namespace.name())),
+                "y\n");
+        System.out.printf("$ %s%n%s", command, ended.output());
+        assertThat(ended.exitCode()).as(command + "\n" + ended.output()).isZero();
+        return ended.output();
+    }
+}

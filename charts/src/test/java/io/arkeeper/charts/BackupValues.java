@@ -42,6 +42,6 @@ final class BackupValues {
     }
 
     private static String shown(String text) {
-        return text.matches("\\d+|true|false") ? '"' + text + '"' : text;
+        return text.matches("\\d+") ? '"' + text + '"' : text;
     }
 }

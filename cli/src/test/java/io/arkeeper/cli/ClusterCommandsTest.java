@@ -34,6 +34,7 @@ final class ClusterCommandsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "adopt old",
                 "preflight",
                 "install",
                 "upgrade",

@@ -8,6 +8,7 @@ import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.backup.RestoreStart;
+import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
@@ -92,6 +93,11 @@ final class FullRestore {
 
     private List<MemberReport> answering() {
         List<MemberReport> reports = members.reports();
+        if (reports.stream().flatMap(member -> member.adoption().stream()).anyMatch(AdoptionReport::isPending)) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "the members are adopting an old ensemble; finish `adopt` first, or restore into another release");
+        }
         List<Integer> voters = voters(reports);
         List<Integer> silent = voters.stream()
                 .filter(id -> reports.stream().noneMatch(member -> member.id() == id))

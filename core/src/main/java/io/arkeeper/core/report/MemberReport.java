@@ -54,7 +54,8 @@ public record MemberReport(
         VolumeReport disk,
         Optional<BackupReport> backup,
         Optional<TlsReport> tls,
-        AuthReport auth) {
+        AuthReport auth,
+        Optional<AdoptionReport> adoption) {
 
     public static final String PATH = "/api/v1/member";
 
@@ -90,7 +91,8 @@ public record MemberReport(
                 VolumeReport.from(fields.object("disk").orElse(FieldReader.EMPTY)),
                 fields.object("backup").map(BackupReport::from),
                 fields.object("tls").map(TlsReport::from),
-                AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)));
+                AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)),
+                fields.object("adoption").map(AdoptionReport::from));
     }
 
     public Map<String, Object> toMap() {
@@ -129,7 +131,13 @@ public record MemberReport(
                 .putIfKnown("backup", backup.map(BackupReport::toMap))
                 .putIfKnown("tls", tls.map(TlsReport::toMap))
                 .put("auth", auth.toMap())
+                .putIfKnown("adoption", adoption.map(AdoptionReport::toMap))
                 .toMap();
+    }
+
+    /** Whether it takes over an old ensemble and has not switched yet. */
+    public boolean isAdopting() {
+        return adoption.filter(AdoptionReport::isPending).isPresent();
     }
 
     /** E.g. {@code 0x100000000}. */

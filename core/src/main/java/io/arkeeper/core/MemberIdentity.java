@@ -34,7 +34,7 @@ public record MemberIdentity(String namespace, String statefulSet, int ordinal, 
         this(namespace, statefulSet, ordinal, Role.VOTER);
     }
 
-    /** @throws InvalidSetting if the name is not that of a StatefulSet's pod, e.g. {@code myzk-zookeeper-0} */
+    /** @throws InvalidSetting where the name is not that of a StatefulSet's pod, e.g. {@code myzk-zookeeper-0} */
     public static MemberIdentity ofPod(String namespace, String podName, Role role) {
         Matcher matcher = POD_NAME.matcher(podName);
         if (podName.length() > LONGEST_LABEL || !matcher.matches()) {
@@ -58,6 +58,12 @@ public record MemberIdentity(String namespace, String statefulSet, int ordinal, 
     /** The name of the voters' StatefulSet, which is the ensemble's name. */
     public String ensemble() {
         return isObserver() ? statefulSet.substring(0, statefulSet.length() - OBSERVERS.length()) : statefulSet;
+    }
+
+    /** Whether a pod belongs to an observers' StatefulSet, by its name. */
+    public static boolean isObserverPod(String podName) {
+        int dash = podName.lastIndexOf('-');
+        return dash > 0 && podName.substring(0, dash).endsWith(OBSERVERS);
     }
 
     /** The name of the observers' StatefulSet, whether or not there is one. */

@@ -24,10 +24,11 @@ public record LocalShell(Path directory, Path member) implements AutoCloseable {
 
     private static final String PROLOGUE = """
             set -e
+            dist=$CHART/../../cli/target/dist
             arkeeper() {
                 "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \\
                     -Dcom.marcnuri.jkube-helm.skipRemoteJar=true "-Darkeeper.chart=$CHART" "-Darkeeper.member=$MEMBER" \\
-                    -cp "$CHART/../../cli/target/dist/lib/*" io.arkeeper.cli.Main "$@" <<<"${ANSWER:-y}"
+                    "-Darkeeper.helm=$(echo "$dist"/native/*.so)" -cp "$dist/lib/*" io.arkeeper.cli.Main "$@" <<<"${ANSWER:-y}"
             }
             """;
 

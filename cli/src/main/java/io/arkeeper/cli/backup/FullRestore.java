@@ -93,7 +93,7 @@ final class FullRestore {
 
     private List<MemberReport> answering() {
         List<MemberReport> reports = members.reports();
-        if (reports.stream().flatMap(member -> member.adoption().stream()).anyMatch(AdoptionReport::isPending)) {
+        if (reports.stream().anyMatch(MemberReport::isAdopting)) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
                     "the members are adopting an old ensemble; finish `adopt` first, or restore into another release");

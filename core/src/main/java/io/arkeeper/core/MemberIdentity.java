@@ -34,7 +34,7 @@ public record MemberIdentity(String namespace, String statefulSet, int ordinal, 
         this(namespace, statefulSet, ordinal, Role.VOTER);
     }
 
-    /** @throws InvalidSetting where the name is not that of a StatefulSet's pod, e.g. {@code myzk-zookeeper-0} */
+    /** @throws InvalidSetting if the name is not that of a StatefulSet's pod, e.g. {@code myzk-zookeeper-0} */
     public static MemberIdentity ofPod(String namespace, String podName, Role role) {
         Matcher matcher = POD_NAME.matcher(podName);
         if (podName.length() > LONGEST_LABEL || !matcher.matches()) {

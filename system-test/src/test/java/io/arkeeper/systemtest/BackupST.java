@@ -1,6 +1,5 @@
 package io.arkeeper.systemtest;
 
-import io.arkeeper.systemtest.adopt.OldEnsemble;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -12,6 +11,7 @@ import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.adopt.OldEnsemble;
 import io.arkeeper.testing.JsonFields;
 import io.arkeeper.testing.ManualPage;
 import io.arkeeper.testing.S3Server;
@@ -291,17 +291,24 @@ final class BackupST {
                 .contains("the backup is damaged");
     }
 
-@Test @Tag("long") void anAdoptedEnsembleIsBackedUpFromItsSwitch() throws Exception {
-try (OldEnsemble old = new OldEnsemble(root, "3.4.14", List.of(1, 2, 3))) {
-old.start(old.ids());
-try (ZooKeeper client = CheckedWrites.connect(old.clients(1))) { client.create("/old", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT); }
-String adopt = "arkeeper adopt --local --servers " + old.servers();
-shell.run(adopt + " --follow-only --set backup.target=file://$PWD/backup");
-assertThat(shell.run(ExitCode.BAD_INPUT, "arkeeper restore")).contains("finish `adopt` first");
-old.kill(old.ids());
-shell.run(adopt); }
-assertThat(shell.run("arkeeper backup now; arkeeper backup verify")).contains("digests match");
-String moment = create("new"); create("later");
-shell.run("arkeeper restore --at " + moment);
-assertEachMemberHas("old", "new"); }
+    @Test
+    @Tag("long")
+    void anAdoptedEnsembleIsBackedUpFromItsSwitch() throws Exception {
+        try (OldEnsemble old = new OldEnsemble(root, "3.4.14", List.of(1, 2, 3))) {
+            old.start(old.ids());
+            try (ZooKeeper client = CheckedWrites.connect(old.clients(1))) {
+                client.create("/old", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            String adopt = "arkeeper adopt --local --servers " + old.servers();
+            shell.run(adopt + " --follow-only --set backup.target=file://$PWD/backup");
+            assertThat(shell.run(ExitCode.BAD_INPUT, "arkeeper restore")).contains("finish `adopt` first");
+            old.kill(old.ids());
+            shell.run(adopt);
+        }
+        assertThat(shell.run("arkeeper backup now; arkeeper backup verify")).contains("digests match");
+        String moment = create("new");
+        create("later");
+        shell.run("arkeeper restore --at " + moment);
+        assertEachMemberHas("old", "new");
+    }
 }

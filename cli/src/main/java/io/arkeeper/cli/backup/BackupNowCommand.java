@@ -87,9 +87,10 @@ final class BackupNowCommand extends ReleaseCommand {
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.NO_QUORUM,
                         "%s stopped leading during the snapshot; run the command again".formatted(leader.name())));
-        if (backup.problem().isPresent()) {
+        boolean done = backup.snapshotAt().filter(at -> at.isAfter(asked)).isPresent();
+        if (!done && backup.problem().isPresent()) {
             throw new CommandFailure(ExitCode.BACKUP_FAILED, backup.problem().get());
         }
-        return backup.snapshotAt().filter(at -> at.isAfter(asked)).isPresent();
+        return done;
     }
 }

@@ -8,7 +8,6 @@ import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.backup.RestoreStart;
-import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;

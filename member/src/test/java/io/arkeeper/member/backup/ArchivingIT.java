@@ -186,10 +186,11 @@ final class ArchivingIT {
     }
 
     @Test
-    void aDamagedSnapshotIsReplacedByTheOneBefore() throws Exception {
+    void aDamagedSnapshotIsReplacedByTheOneBefore_whichRetentionKeeps() throws Exception {
         leader.pass(Duration.ofDays(1));
         work();
         Files.delete(files("/znodes/").getLast());
+        archive.keepFrom(Instant.MAX);
         assertComplete(1);
     }
 

@@ -109,7 +109,7 @@ public final class Archive {
         store.create(VERIFIED + verification.name(), new byte[0]);
     }
 
-    /** Deletes what no moment from this time on needs, see {@link Retention}. */
+    /** Deletes what no moment from this time on needs, see {@link Retention}. A damaged snapshot replaces no older one. */
     public void keepFrom(Instant time) throws IOException {
         SequencedMap<TimelineId, List<ArchivedSnapshot>> snapshots = new LinkedHashMap<>();
         for (TimelineId id : timelines()) {
@@ -119,12 +119,21 @@ public final class Archive {
         if (oldest.isEmpty()) {
             return;
         }
+        ArchivedSnapshot kept = oldest.get().snapshot();
+        boolean replacesOthers = !snapshots.values().stream()
+                .flatMap(List::stream)
+                .findFirst()
+                .orElseThrow()
+                .equals(kept);
+        if (replacesOthers && !files(oldest.get().timeline()).isIntact(kept)) {
+            return;
+        }
         for (TimelineId id : snapshots.keySet()) {
             if (id.number() < oldest.get().timeline().number()) {
                 files(id).deleteBefore(Long.MAX_VALUE);
             }
         }
-        files(oldest.get().timeline()).deleteBefore(oldest.get().snapshot().start());
+        files(oldest.get().timeline()).deleteBefore(kept.start());
         for (Verification old : verifications().reversed().stream()
                 .skip(1)
                 .filter(each -> each.at().isBefore(time))

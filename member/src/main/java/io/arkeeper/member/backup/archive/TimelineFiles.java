@@ -117,6 +117,17 @@ public final class TimelineFiles {
         return content(number == 0 ? snapshots + snapshot.name() : znodes + name(snapshot.start()) + number);
     }
 
+    boolean isIntact(ArchivedSnapshot snapshot) throws IOException {
+        try {
+            for (int part = 0; part <= snapshot.parts(); part++) {
+                read(snapshot, part);
+            }
+            return true;
+        } catch (DamagedBackup e) {
+            return false;
+        }
+    }
+
     private byte[] content(String name) throws IOException {
         return envelope.open(name, store.read(name).orElseThrow(() -> new DamagedBackup(name + " is missing")));
     }

@@ -155,7 +155,7 @@ final class BackupST {
                 .address();
         eventually().untilAsserted(() -> assertThat(
                         MetricsPage.of(leader).sum("arkeeper_backup_verification_timestamp_seconds"))
-                .isCloseTo(Instant.now().getEpochSecond(), within(3600.0)));
+                .isCloseTo((double) Instant.now().getEpochSecond(), within(3600.0)));
         assertThat(JsonFields.of(JSON.std.mapFrom(shell.run("arkeeper backup list -o json"))))
                 .isEqualTo(JsonFields.documented("backup list"));
     }

@@ -54,9 +54,10 @@ public record ProgramLine(Kind kind, String text) {
                 "-XX:-UseG1GC",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=4",
-                "-XX:-ExitOnOutOfMemoryError", "-XX:CompileCommand=quiet",
-// only compiled code decrypts with the processor's instructions
-"-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02",
+                "-XX:-ExitOnOutOfMemoryError",
+                "-XX:CompileCommand=quiet",
+                // only compiled code decrypts with the processor's instructions
+                "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02",
                 "-Xms96m",
                 "-Xmn48m",
                 "-Xmx" + (heapBytes >> 20) + "m",

@@ -48,7 +48,8 @@ public record BackupBench(Path home, Path work, int turns) {
         return Files.createDirectories(work.resolve("secret")).resolve("key");
     }
 
-    private static String row(String what, String format, Object... figures) {
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+private static String row(String what, String format, Object... figures) {
         String row = "| " + what + " | " + String.format(Locale.ROOT, format, figures) + " |\n";
         System.out.print(row);
         return row;

@@ -14,8 +14,8 @@ final class BlockCipher {
 
     private static final int TAG_BITS = 128;
     private static final int NONCE_BYTES = 12;
-// The JVM uses the processor's AES instructions only after thousands of calls, whatever their size.
-private static final int STEP_BYTES = 1024;
+    // The JVM uses the processor's AES instructions only after thousands of calls, whatever their size.
+    private static final int STEP_BYTES = 1024;
 
     private final int mode;
     private final Optional<SecretKeySpec> key;
@@ -50,8 +50,10 @@ private static final int STEP_BYTES = 1024;
                                     .putInt(number++)
                                     .array()));
             while (mode == Cipher.ENCRYPT_MODE && block.remaining() > STEP_BYTES) {
-cipher.update(block.slice(block.position(), STEP_BYTES), out); block.position(block.position() + STEP_BYTES); }
-cipher.doFinal(block, out);
+                cipher.update(block.slice(block.position(), STEP_BYTES), out);
+                block.position(block.position() + STEP_BYTES);
+            }
+            cipher.doFinal(block, out);
         } catch (GeneralSecurityException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -34,8 +34,10 @@ record PathTask(Archive archive, Dialogue dialogue) {
             boolean dryRun = request.isTrue("dryRun");
             show(changes, dryRun ? changes.size() : SHOWN);
             if (!dryRun && !changes.isEmpty()) {
-                dialogue.ask(ProgramLine.Kind.CONFIRM, "%s gets its state of %s.".formatted(path, replay.reached()))
-                        .orElseThrow(() -> new InvalidSetting("not confirmed, nothing was changed"));
+                String consequence = "%s gets its state of %s.".formatted(path, replay.reached());
+                if (dialogue.ask(ProgramLine.Kind.CONFIRM, consequence).isEmpty()) {
+                    throw new InvalidSetting("not confirmed, nothing was changed");
+                }
                 write(new PathWriter(replay.tree(), live), changes);
             }
             return Map.of("changes", changes.size());

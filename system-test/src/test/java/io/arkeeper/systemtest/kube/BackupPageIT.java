@@ -136,7 +136,7 @@ final class BackupPageIT {
         run("""
                 kubectl -n zk expose pod s3 --port 9000
                 kubectl -n zk wait --for=condition=Ready pod/s3 --timeout=5m
-                for file in minio public.crt private.key; do kubectl -n zk exec -i s3 -- dd of=$file bs=64k <$file; done
+                for f in minio public.crt private.key; do kubectl -n zk exec -i s3 -- sh -c "cat >$f; wc -c $f" <$f; done
                 kubectl -n zk exec s3 -- sh -c 'chmod +x minio && mkdir -p data/backups'
                 """, namespace);
         return host + ":9000";

@@ -49,7 +49,7 @@ public record BackupBench(Path home, Path work, int turns) {
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
-private static String row(String what, String format, Object... figures) {
+    private static String row(String what, String format, Object... figures) {
         String row = "| " + what + " | " + String.format(Locale.ROOT, format, figures) + " |\n";
         System.out.print(row);
         return row;

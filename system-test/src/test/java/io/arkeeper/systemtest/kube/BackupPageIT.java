@@ -126,7 +126,7 @@ final class BackupPageIT {
                         - {name: MINIO_ROOT_PASSWORD, value: "%s"}
                       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
                 """.formatted(namespace.image("myzk"), S3Server.ACCESS_KEY, S3Server.SECRET_KEY));
-        String host = "s3.%s.svc".formatted(namespace.name());
+        String host = "s3.%s.svc.cluster.local".formatted(namespace.name());
         TestAuthority authority = new TestAuthority("Storage");
         TestAuthority.Issued issued = authority.issue(host);
         Files.writeString(directory.resolve("ca.crt"), authority.certificate());

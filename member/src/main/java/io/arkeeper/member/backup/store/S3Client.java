@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
@@ -90,6 +91,10 @@ final class S3Client {
                     case SSLException _ ->
                         "TLS with %s failed (%s); check the endpoint's name, and ca.crt in the Secret of backup.s3.existingSecret"
                                 .formatted(settings.endpoint(), cause.getMessage());
+                    case ConnectException _
+                    when cause.getCause() instanceof UnresolvedAddressException ->
+                        "the name of %s does not resolve; check backup.s3.endpoint and DNS"
+                                .formatted(settings.endpoint());
                     case ConnectException _, HttpTimeoutException _ ->
                         "%s cannot be reached; check backup.s3.endpoint, the server and the network policies"
                                 .formatted(settings.endpoint());

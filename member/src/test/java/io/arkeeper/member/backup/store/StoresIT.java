@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.core.backup.BackupTarget;
 import io.arkeeper.member.config.S3Settings;
 import io.arkeeper.member.testing.SmallDisk;
+import io.arkeeper.member.testing.TestNames;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.S3Server;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +60,7 @@ final class StoresIT {
     void minio_alsoWithSeveralPages() throws Exception {
         try (S3Server server = new S3Server("minio", root)) {
             assertS3(server);
-            ObjectStore store = store(server, "backups", S3Server.SECRET_KEY);
+            ObjectStore store = store(server.endpoint(), "backups", S3Server.SECRET_KEY);
             List<String> names =
                     IntStream.range(1000, 2005).mapToObj(Integer::toString).toList();
             for (String name : names) {
@@ -69,19 +71,20 @@ final class StoresIT {
     }
 
     private void assertS3(S3Server server) throws IOException {
-        assertContract(store(server, "backups", "\uFEFF" + S3Server.SECRET_KEY + "\r\n"));
-        assertThatThrownBy(() -> store(server, "backups", "wrong").list(""))
+        assertContract(store(server.endpoint(), "backups", "\uFEFF" + S3Server.SECRET_KEY + "\r\n"));
+        assertThatThrownBy(() -> store(server.endpoint(), "backups", "wrong").list(""))
                 .hasMessageContaining("403 SignatureDoesNotMatch; correct the credentials");
-        assertThatThrownBy(() -> store(server, "missing", S3Server.SECRET_KEY).list(""))
+        assertThatThrownBy(() ->
+                        store(server.endpoint(), "missing", S3Server.SECRET_KEY).list(""))
                 .hasMessageContaining("404 NoSuchBucket; create the bucket");
     }
 
-    private ObjectStore store(S3Server server, String bucket, String key) throws IOException {
+    private ObjectStore store(URI endpoint, String bucket, String key) throws IOException {
         MountedSecret secret = new MountedSecret(Files.createTempDirectory(root, "secret"))
                 .put(Map.of("AWS_ACCESS_KEY_ID", S3Server.ACCESS_KEY, "AWS_SECRET_ACCESS_KEY", key));
         return new S3Store(
                 new BackupTarget.Bucket(bucket, "备份/a b+c&d=~%41/"),
-                new S3Settings(server.endpoint(), "us-east-1", true, secret.directory()),
+                new S3Settings(endpoint, "us-east-1", true, secret.directory()),
                 Duration.ofMinutes(1));
     }
 
@@ -102,5 +105,13 @@ final class StoresIT {
         store.delete("v1/a");
         assertThat(store.read("v1/a")).isEmpty();
         assertThat(store.list("v1/")).containsExactly("b", "empty");
+    }
+
+    @Test
+    void aNameThatDoesNotResolve() throws IOException {
+        TestNames.lead("127.0.77.1");
+        assertThatThrownBy(() ->
+                        store(URI.create("http://s3.invalid"), "backups", "key").list(""))
+                .hasMessageContaining("does not resolve");
     }
 }

@@ -13,7 +13,7 @@ final class Znodes {
 
     private static final int PER_PARENT = 10_000;
     private static final int IN_FLIGHT = 500;
-    private static final RandomData KIBIBYTE = new RandomData(1024);
+    private static final byte[] KIBIBYTE = new byte[1024];
 
     private final ZooKeeper client;
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
@@ -54,7 +54,7 @@ final class Znodes {
     private void begin(String path, boolean again) {
         client.create(
                 path,
-                KIBIBYTE.next(),
+                KIBIBYTE,
                 ZooDefs.Ids.OPEN_ACL_UNSAFE,
                 CreateMode.PERSISTENT,
                 (number, of, context, name) -> {

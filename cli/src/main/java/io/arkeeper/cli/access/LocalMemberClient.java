@@ -1,13 +1,16 @@
 package io.arkeeper.cli.access;
 
+import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.Instance;
+import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.PodStatus;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
 /** Reaches processes on this machine. */
-record LocalMemberClient(Instance instance) implements MemberClient {
+record LocalMemberClient(Instance instance, MemberDistribution distribution) implements MemberClient {
 
     private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(60); // the member reads its disk again first
 
@@ -30,6 +33,18 @@ record LocalMemberClient(Instance instance) implements MemberClient {
     @Override
     public HttpGet.Answer tell(String pod, int controlPort, String path, String body) {
         return HttpGet.post(address(pod), controlPort, path, body, ACTION_TIMEOUT);
+    }
+
+    @Override
+    public PodProcess java(String pod, List<String> arguments) throws IOException {
+        return new LocalProcess(new ProcessBuilder(distribution.java(arguments))
+                .redirectErrorStream(true)
+                .start());
+    }
+
+    @Override
+    public String user() {
+        return ZkShell.plain(System.getProperty("user.name", ""));
     }
 
     private String address(String pod) {

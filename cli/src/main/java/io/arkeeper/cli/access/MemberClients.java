@@ -27,7 +27,7 @@ public final class MemberClients {
 
     /** The same for an ensemble on this machine. */
     public static MemberClient local(CliContext cli, ReleaseName name) {
-        return new LocalMemberClient(running(cli, name));
+        return new LocalMemberClient(running(cli, name), cli.installation().member());
     }
 
     private static Instance running(CliContext cli, ReleaseName name) {

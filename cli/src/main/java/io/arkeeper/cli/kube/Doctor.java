@@ -55,6 +55,7 @@ public final class Doctor {
             doctor.clocks();
             doctor.certificates();
             doctor.users();
+            doctor.backup();
         }
         doctor.edits();
         doctor.claims();
@@ -86,6 +87,15 @@ public final class Doctor {
                             "correct it as the message says; members read a Secret again within two minutes"
                                     + " and need no restart"));
         }
+    }
+
+    private void backup() {
+        snapshot.health().leader().flatMap(MemberReport::backup).stream()
+                .flatMap(backup -> backup.warnings().stream())
+                .forEach(
+                        warning -> found(
+                                warning,
+                                "correct it as the message says, then run `backup verify`; the backup catches up by itself, and clients are not affected"));
     }
 
     private void release() {

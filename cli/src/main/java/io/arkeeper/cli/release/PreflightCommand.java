@@ -11,6 +11,7 @@ import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.command.ValuesOptions;
 import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.preflight.AuthSecretsCheck;
+import io.arkeeper.cli.kube.preflight.BackupCheck;
 import io.arkeeper.cli.kube.preflight.Check;
 import io.arkeeper.cli.kube.preflight.FactsReader;
 import io.arkeeper.cli.kube.preflight.ImageLookup;
@@ -116,13 +117,14 @@ public final class PreflightCommand extends ReleaseCommand {
         return new FactsReader(connection.cluster(), connection.namespace(), new ImageLookup(REGISTRY_TIMEOUT)::at);
     }
 
-    /** Checks only the Secrets with the members' certificates, users and keys. */
+    /** Checks only the Secrets with the members' certificates, users and keys, and what the backup mounts. */
     static List<Check> secrets(Connection connection, ReleaseName name, RenderedManifest manifest) {
         Requirements needs = Requirements.of(name.text(), manifest);
         Optional<Check> tls =
                 TlsSecretCheck.of(manifest, needs, connection.cluster(), connection.namespace(), Instant.now());
         List<Check> secrets = new ArrayList<>(tls.stream().toList());
         secrets.addAll(AuthSecretsCheck.of(manifest, connection.cluster(), connection.namespace()));
+        secrets.addAll(new BackupCheck(connection.cluster(), connection.namespace()).of(manifest));
         return secrets;
     }
 }

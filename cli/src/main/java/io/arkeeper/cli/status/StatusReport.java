@@ -2,7 +2,9 @@ package io.arkeeper.cli.status;
 
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.terminal.TextTable;
+import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.report.MemberReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,11 @@ record StatusReport(
                 .put("exitCode", exitCode())
                 .putAll(quorum.map(QuorumStatus::asMap).orElse(Map.of()))
                 .putAll(releaseFields)
+                .putIfKnown(
+                        "backup",
+                        quorum.flatMap(known -> known.health().leader())
+                                .flatMap(MemberReport::backup)
+                                .map(BackupReport::toMap))
                 .put("members", members.stream().map(MemberRow::asMap).toList())
                 .toMap();
     }

@@ -37,7 +37,7 @@ public record LocalStart(CliContext cli, ReleaseName name, String namespace) {
 
     /** Returns once other commands find the ensemble. Its members may not run yet. */
     public void inBackground(ChartValues values, UsersOption users) throws IOException, InterruptedException {
-        awaitInstance(begin(values, users, false));
+        awaitInstance(begin(values, users, new BackupOptions(), false));
     }
 
     /** The same with the manifest of its last start. */
@@ -60,14 +60,16 @@ public record LocalStart(CliContext cli, ReleaseName name, String namespace) {
     }
 
     /** @param attached whether the ensemble stops when this process exits */
-    SupervisorProcess begin(ChartValues values, UsersOption users, boolean attached) throws IOException {
-        String secret = users.manifest();
+    SupervisorProcess begin(ChartValues values, UsersOption users, BackupOptions backup, boolean attached)
+            throws IOException {
+        String secret = users.manifest() + backup.manifest();
         InstanceDirectory directory = cli.state().of(name.text());
         boolean isNew = !Files.exists(directory.root());
         SupervisorProcess supervisor = SupervisorProcess.start(directory, cli.installation());
         boolean started = false;
         try {
-            supervisor.begin(new Order(name.text(), namespace, prepare(directory, users.in(values), secret), attached));
+            supervisor.begin(new Order(
+                    name.text(), namespace, prepare(directory, backup.in(users.in(values)), secret), attached));
             started = true;
             return supervisor;
         } finally {

@@ -53,6 +53,9 @@ public final class UpCommand extends ReleaseCommand {
     @Mixin
     UsersOption users = new UsersOption();
 
+    @Mixin
+    BackupOptions backup = new BackupOptions();
+
     @Option(
             names = {"-d", "--detach"},
             description = "Return when the ensemble serves, and leave it running.")
@@ -77,7 +80,7 @@ public final class UpCommand extends ReleaseCommand {
         start.requirePossible();
         ChartValues values = given.read(
                 LocalStart.LAPTOP_VALUES, cli.state().of(name.text()).adopted().values());
-        SupervisorProcess supervisor = start.begin(values, users, !detach);
+        SupervisorProcess supervisor = start.begin(values, users, backup, !detach);
         UpWatch watch = new UpWatch(name, cli, supervisor, spec.commandLine().getOut(), stopwatch);
         return detach ? watch.untilItServes(Duration.ofSeconds(timeoutSeconds)) : watch.untilItEnds();
     }

@@ -1,7 +1,5 @@
 package io.arkeeper.cli.up;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.ClientCredentials;
@@ -14,12 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /**
@@ -56,17 +52,7 @@ public final class UsersOption {
      */
     String manifest() {
         return file.map(UsersOption::read)
-                .map(users -> users.entrySet().stream()
-                        .map(user -> "  \"%s\": \"%s\"\n"
-                                .formatted(
-                                        user.getKey(),
-                                        Base64.getEncoder()
-                                                .encodeToString(user.getValue().getBytes(UTF_8))))
-                        .collect(Collectors.joining(
-                                "",
-                                "\n---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: %s\ndata:\n"
-                                        .formatted(ClientCredentials.USERS),
-                                "")))
+                .map(users -> new LocalSecret(ClientCredentials.USERS, users).manifest())
                 .orElse("");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.status.LocalMembers;
 import io.arkeeper.core.recovery.DiskReport.Empty;
@@ -89,6 +90,16 @@ final class RecoveryTest {
                 leader = pod;
             }
             return new HttpGet.Answer(202, "done");
+        }
+
+        @Override
+        public PodProcess java(String pod, List<String> arguments) {
+            throw new AssertionError("a recovery starts no program");
+        }
+
+        @Override
+        public String user() {
+            return "test";
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.arkeeper.member.lifecycle.Health;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.lifecycle.MemberTls;
 import io.arkeeper.member.lifecycle.Repair;
+import io.arkeeper.member.lifecycle.RestoreRequests;
 import io.arkeeper.member.log.LogLevel;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.metrics.Counts;
@@ -75,6 +76,7 @@ public final class MemberHttp implements AutoCloseable {
     private final Routes open;
     private final Optional<Routes> secure;
     private final Routes control;
+    private final RestoreRequests restores;
     private final Counts refused;
     private final Counts unread;
 
@@ -139,6 +141,8 @@ public final class MemberHttp implements AutoCloseable {
         control.on("POST", "/write", body -> written(member))
                 .on("POST", "/superuser", body -> ticket(member.superusers(), body));
         control.on("GET", MEMBER, self).on("GET", ENSEMBLE, all);
+        restores = new RestoreRequests(member, stop);
+        new BackupRoutes(member, restores).addTo(control);
         AdoptionRoutes.addTo(control, member);
         Repair repair = new Repair(member);
         control.on("GET", "/disk", body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
@@ -181,6 +185,7 @@ public final class MemberHttp implements AutoCloseable {
         open.start();
         secure.ifPresent(Routes::start);
         control.start();
+        restores.watch();
     }
 
     /** Once all members use TLS, requests in plaintext get no answer on the pod network. */
@@ -216,5 +221,6 @@ public final class MemberHttp implements AutoCloseable {
         open.close();
         secure.ifPresent(Routes::close);
         control.close();
+        restores.close();
     }
 }

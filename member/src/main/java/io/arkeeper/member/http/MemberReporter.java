@@ -14,6 +14,7 @@ import io.arkeeper.core.report.VolumeReport;
 import io.arkeeper.core.tls.TlsMaterial;
 import io.arkeeper.member.Versions;
 import io.arkeeper.member.adopt.MemberAdoption;
+import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.lifecycle.Health;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.lifecycle.MemberAuth;
@@ -78,6 +79,7 @@ final class MemberReporter {
                 proposes ? ensemble : Optional.empty(),
                 status.config(),
                 volume(status),
+                member.archiver().flatMap(Archiver::state),
                 member.tls().map(MemberReporter::tls),
                 auth(member.auth()),
                 member.adoption().map(MemberAdoption::report));

@@ -19,6 +19,7 @@ import io.arkeeper.core.report.DiskUsage;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.QuorumSecurity;
 import io.arkeeper.member.adopt.MemberAdoption;
+import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.chroot.ChrootLoop;
 import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.config.MemberSettings;
@@ -98,6 +99,7 @@ public final class Member {
     private volatile Optional<MemberDisk> disk = Optional.empty();
     private volatile Optional<EmbeddedServer> server = Optional.empty();
     private volatile Optional<LeaderLoop> leaderLoop = Optional.empty();
+    private volatile Optional<MemberBackup> backup = Optional.empty();
     private volatile Optional<DiskSpace> fullVolume = Optional.empty();
     private volatile Optional<String> foreign = Optional.empty();
 
@@ -168,7 +170,8 @@ public final class Member {
 
     private DiskFinding examine(MemberDisk own) {
         OrderExecution execution = new OrderExecution(settings.identity(), own, status, topology, questions);
-        return new DiskExamination(settings, own, status, stop, execution, random).examine();
+        DiskFinding found = new DiskExamination(settings, own, status, stop, execution, random).examine();
+        return new RestoreExecution(settings.identity(), own, status, stop, topology, questions).carryOut(found);
     }
 
     private Optional<EnsembleConfig> firstConfiguration(MemberDisk own, DiskFinding found) {
@@ -272,6 +275,7 @@ public final class Member {
             diskWatch.start();
             membership.start();
             chroots.start();
+            backup = settings.backup().target().map(_ -> new MemberBackup(settings, own, embedded, status, metrics));
             leaderLoop = Optional.of(membership);
             Thread.ofPlatform().daemon().name("rehearse-stop").start(this::rehearseStop);
             embedded.run();
@@ -386,6 +390,15 @@ public final class Member {
         return auth;
     }
 
+    /** Empty without a {@code backup.target}, and before the server starts. */
+    public Optional<Archiver> archiver() {
+        return backup.map(MemberBackup::archiver);
+    }
+
+    List<String> predecessors() {
+        return server.map(EmbeddedServer::predecessors).orElse(List.of());
+    }
+
     /** Administrators' sessions. */
     public SuperuserSessions superusers() {
         return superusers;
@@ -423,6 +436,7 @@ public final class Member {
                 Thread.currentThread().interrupt();
             }
         });
+        backup.ifPresent(MemberBackup::close);
         adoption.current().ifPresent(MemberAdoption::close);
         tls.ifPresent(MemberTls::close);
         auth.close();

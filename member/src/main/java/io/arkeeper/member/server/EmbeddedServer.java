@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,6 +31,7 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.auth.ProviderRegistry;
 import org.apache.zookeeper.server.quorum.AdoptingPeer;
+import org.apache.zookeeper.server.quorum.GuardedLeader;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
 import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
@@ -62,6 +64,7 @@ public final class EmbeddedServer {
     private final Main main = new Main();
     private volatile GuardedPeer peer;
     private volatile boolean stopped;
+    private boolean purges = true;
     private volatile Optional<IOException> writeFailure = Optional.empty();
 
     /**
@@ -122,7 +125,9 @@ public final class EmbeddedServer {
         ProviderRegistry.initialize(); // with those of this file, whatever was asked for in this process before
         DatadirCleanupManager purge = new DatadirCleanupManager(
                 config.getDataDir(), config.getDataLogDir(), config.getSnapRetainCount(), config.getPurgeInterval());
-        purge.start();
+        if (purges) {
+            purge.start();
+        }
         try {
             main.runFromConfig(config);
         } catch (BindException e) {
@@ -141,7 +146,9 @@ public final class EmbeddedServer {
                                     .isPresent()); // ZooKeeper reports some damage as an unexpected error
             throw unreadable ? unreadable(config, e) : e;
         } finally {
-            purge.shutdown();
+            if (purges) {
+                purge.shutdown();
+            }
             if (peer != null) {
                 peer.shutdown(); // where the start failed, its ports are bound already
             }
@@ -264,6 +271,28 @@ public final class EmbeddedServer {
     /** FileTxnSnapLog's restore of an empty disk says -1 until the leader has sent everything. */
     private static OptionalLong zxid(long last) {
         return last < 0 ? OptionalLong.empty() : OptionalLong.of(last);
+    }
+
+    /** Switches ZooKeeper's own purge off. Call it before {@link #run()}. */
+    public void leavePurgeToCaller() {
+        purges = false;
+    }
+
+    /** Empty unless this server leads and serves. */
+    public Optional<LeaderTerm> term() {
+        return Optional.ofNullable(peer)
+                .map(running -> running.leader)
+                .filter(GuardedLeader.class::isInstance)
+                .<LeaderTerm>map(leader -> new EmbeddedTerm((GuardedLeader) leader, clients))
+                .filter(LeaderTerm::leads);
+    }
+
+    /** See {@link LeaderTerm#predecessors()}. */
+    public List<String> predecessors() {
+        return Optional.ofNullable(peer)
+                .map(QuorumPeer::getActiveServer)
+                .map(EmbeddedTerm::predecessors)
+                .orElse(List.of());
     }
 
     /** Whether this server leads and serves. */

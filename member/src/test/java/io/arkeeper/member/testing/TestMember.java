@@ -13,6 +13,7 @@ import io.arkeeper.core.membership.MembershipStep.Change;
 import io.arkeeper.core.membership.Scale;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.config.AuthSettings;
+import io.arkeeper.member.config.BackupSettings;
 import io.arkeeper.member.config.MemberOptions;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.TlsSettings;
@@ -81,7 +82,8 @@ public final class TestMember implements AutoCloseable {
                 MemberOptions.read(given),
                 Optional.empty(),
                 NO_AUTHENTICATION,
-                GracePeriod.DEFAULT);
+                GracePeriod.DEFAULT,
+                BackupSettings.read(Map.of()));
     }
 
     private static MemberSettings with(
@@ -103,7 +105,8 @@ public final class TestMember implements AutoCloseable {
                 settings.options(),
                 tls,
                 auth,
-                grace);
+                grace,
+                settings.backup());
     }
 
     /** The same with the transaction log on a volume of its own. */
@@ -148,6 +151,23 @@ public final class TestMember implements AutoCloseable {
                 settings.tls(),
                 settings.auth(),
                 settings.grace());
+    }
+
+    /** The same with a backup in a folder. */
+    public static MemberSettings withBackup(MemberSettings settings, Path folder) {
+        return new MemberSettings(
+                settings.identity(),
+                settings.topology(),
+                settings.zooCfg(),
+                settings.data(),
+                settings.txnLog(),
+                settings.config(),
+                settings.bindAddress(),
+                settings.options(),
+                settings.tls(),
+                settings.auth(),
+                settings.grace(),
+                BackupSettings.read(Map.of("ARKEEPER_BACKUP_TARGET", "file://" + folder)));
     }
 
     /** The same with TLS. */

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It is in ZooKeeper's package because {@link #createServerSocket} is package-private.
  */
-final class GuardedLeader extends OrderedSyncLeader {
+public final class GuardedLeader extends OrderedSyncLeader {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardedLeader.class);
 
@@ -56,6 +57,15 @@ final class GuardedLeader extends OrderedSyncLeader {
         } finally {
             endWait();
         }
+    }
+
+    public ZooKeeperServer server() {
+        return zk;
+    }
+
+    /** The newest transaction that a quorum has acknowledged, or an earlier one: it takes no lock that writes need. */
+    public long committed() {
+        return lastCommitted;
     }
 
     private void beginToWait() {

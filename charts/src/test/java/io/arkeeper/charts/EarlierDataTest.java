@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A parent's release that had another ZooKeeper chart never gets an empty ensemble by accident. */
 class EarlierDataTest {
@@ -26,15 +26,15 @@ class EarlierDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"myzk-zookeeper", "renamed"})
-    void aStatefulSetOfTheRelease_mustBeAdopted(String name) {
+    @CsvSource({"myzk-zookeeper, ''", "renamed, ' --set fullnameOverride=myzk-zookeeper'"})
+    void aStatefulSetOfTheRelease_mustBeAdopted(String name, String option) {
         statefulSet(name, "myzk");
 
         assertThat(release.problems("", NOW))
                 .singleElement()
                 .asString()
-                .contains(
-                        "'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml'");
+                .contains("'arkeeper adopt " + name + " myzk -n default --volumes --dependency -f arkeeper-values.yaml"
+                        + option + "'");
     }
 
     @Test

@@ -166,7 +166,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         Optional<OldSet> serving =
                 move.oldSet().filter(old -> running.obstacle(old).isEmpty());
         if (serving.isPresent() && !adoption.state().isSwitched()) {
-            moveClients(adoption, order(serving.get(), running));
+            moveClients(adoption, running.withAddresses(order(serving.get(), running)));
         } else {
             redirect();
         }
@@ -182,8 +182,8 @@ record LiveMove(Move move, Duration dnsTtl) {
         PodNames names = new PodNames(move);
         if (!adoption.state().allFollow()) {
             names.restore();
-            requireFollowing(adoption, order);
         }
+        requireFollowing(adoption, order);
         for (String pod : move.members().set().orElseThrow().podNames()) {
             move.namespace().await(Kind.POD, pod, "ready", now -> now.map(PodView::of)
                     .filter(PodView::ready)

@@ -2,6 +2,8 @@ package io.arkeeper.cli.adopt.kube;
 
 import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldServer;
 import io.arkeeper.core.adopt.OldServers;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +24,7 @@ record RunningServers(List<Server> all, List<String> unread) {
 
     private static final Pattern WILDCARD = Pattern.compile("^(0\\.0\\.0\\.0|\\[::]):");
 
-    record Server(ServerContainer container, ServerProcess process, long snapshotBytes) {
+    record Server(ServerContainer container, ServerProcess process, String address, long snapshotBytes) {
 
         String pod() {
             return container.pod().name();
@@ -50,7 +52,9 @@ record RunningServers(List<Server> all, List<String> unread) {
             ServerContainer container = ServerContainer.find(namespace, pod);
             ServerProcess process = ServerProcess.read(container.pid(), container);
             long bytes = container.snapshotBytes(process.settings().getOrDefault("dataDir", "."));
-            return new RunningServers(List.of(new Server(container, process, bytes)), List.of());
+            return new RunningServers(
+                    List.of(new Server(container, process, pod.tree("status").requiredText("podIP"), bytes)),
+                    List.of());
         } catch (IOException e) {
             return new RunningServers(
                     List.of(), List.of("%s cannot be read (%s)".formatted(Trees.name(pod), e.getMessage())));
@@ -114,6 +118,18 @@ record RunningServers(List<Server> all, List<String> unread) {
                             .formatted(set.name(), running, servers.voters().size(), servers.majority()));
         }
         return Optional.empty();
+    }
+
+    /** The order for the switch, with the pods' IP addresses: their names then lead to the members themselves. */
+    FollowOrder withAddresses(FollowOrder order) {
+        Map<String, String> addresses = new TreeMap<>();
+        order.servers().all().forEach(listed -> withId(listed.id())
+                .ifPresent(server -> addresses.put(listed.host(), server.address())));
+        List<String> down = order.servers().all().stream()
+                .map(OldServer::host)
+                .filter(host -> !addresses.containsKey(host))
+                .toList();
+        return new FollowOrder(order.servers(), order.credentials(), addresses, down);
     }
 
     Optional<Server> withId(long id) {

@@ -139,6 +139,7 @@ final class BackupST {
     }
 
     @Test
+    @Tag("long")
     void thePagesFirstSteps() throws Exception {
         ManualPage page = ManualPage.of("backup.md");
         assertThat(shell.run(String.join("\n", page.section("## Try it").commands())))

@@ -1,6 +1,5 @@
 package io.arkeeper.systemtest;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.local.HttpGet;
@@ -8,6 +7,7 @@ import io.arkeeper.cli.local.PodStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

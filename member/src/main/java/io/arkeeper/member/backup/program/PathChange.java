@@ -1,6 +1,5 @@
 package io.arkeeper.member.backup.program;
 
-import org.apache.zookeeper.data.ACL;
 /**
  * One request of {@code restore --path}.
  *

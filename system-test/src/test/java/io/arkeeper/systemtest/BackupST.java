@@ -140,6 +140,19 @@ final class BackupST {
 
     @Test
     @Tag("long")
+    void anEphemeralVolumeSurvivesTheRestartOfARestore() throws Exception {
+        shell.up("--set servers=1,ephemeral=true");
+        shell.run("arkeeper backup now");
+        String moment = create("kept");
+        create("later");
+
+        shell.run("arkeeper restore --timeout 60 --at " + moment);
+
+        assertEachMemberHas("kept");
+    }
+
+    @Test
+    @Tag("long")
     void thePagesFirstSteps() throws Exception {
         ManualPage page = ManualPage.of("backup.md");
         assertThat(shell.run(String.join("\n", page.section("## Try it").commands())))

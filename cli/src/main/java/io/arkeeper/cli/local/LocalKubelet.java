@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Turns a pod of the manifest into a process of this machine: volumes become directories, mount paths are replaced by
@@ -100,7 +101,7 @@ final class LocalKubelet implements PodRunner.Launcher {
             return existing(directory.claim(claim, pod));
         }
         Path where = directory.podVolume(pod, volume);
-        if (source instanceof VolumeSource.EmptyDirectory && newPod) {
+        if (source instanceof VolumeSource.EmptyDirectory && newPod && !hasOrder(where)) {
             ConfigVolume.deleteRecursively(where);
         }
         Files.createDirectories(where);
@@ -108,6 +109,13 @@ final class LocalKubelet implements PodRunner.Launcher {
             new ConfigVolume(where).write(release.configMaps().getOrDefault(configMap, Map.of()));
         }
         return where;
+    }
+
+    /** A member that restarts to carry out an order ends like a deleted pod, but a kubelet would keep its volume. */
+    private static boolean hasOrder(Path volume) {
+        return Stream.of("recovery.json", "restore/accepted", "restore/expected.json", "restore/begun.json")
+                .map(volume::resolve)
+                .anyMatch(Files::exists);
     }
 
     private static Path existing(Path path) throws IOException {

@@ -9,6 +9,7 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.DeleteTxn;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DigestCheckedDatabaseTest {
 
     static {
-        System.setProperty("zookeeper.preAllocSize", "4"); // KiB; read once, for the logs of all tests in this process
+        FileTxnLog.setPreallocSize(4096); // for the logs of all tests in this process
     }
 
     @TempDir

@@ -15,6 +15,7 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.persistence.CustomFileTxnSnapLog;
+import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.TxnHeader;
@@ -30,7 +31,7 @@ final class SampleDatabase {
 
     /** Below {@code root}: data/version-2 and log/version-2. */
     static DatabaseFiles write(Path root) throws IOException {
-        System.setProperty("zookeeper.preAllocSize", "4"); // KiB; otherwise every test writes 64 MiB
+        FileTxnLog.setPreallocSize(4096); // otherwise every test writes 64 MiB
         FileTxnSnapLog log = new FileTxnSnapLog(
                 root.resolve("log").toFile(), root.resolve("data").toFile());
         DataTree tree = new DataTree();

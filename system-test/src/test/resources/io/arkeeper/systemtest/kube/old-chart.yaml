@@ -61,6 +61,11 @@ spec:
                   echo "server.$((i + @FIRST_ID@))=old-zookeeper-$i.old-zookeeper-headless:2999:3999"
                 done
               } >$config
+              if @DYNAMIC@ && grep -q '^server' $config; then
+                grep '^server' $config >$config.dynamic.100000000
+                sed -i '/^server/d' $config
+                echo dynamicConfigFile=$config.dynamic.100000000 >>$config
+              fi
               $run /opt/java/bin/java @/opt/arkeeper/client.args -Djute.maxbuffer=2000000 -Dsun.net.inetaddr.ttl=1 \
                 -Dsun.net.inetaddr.negative.ttl=0 org.apache.zookeeper.server.quorum.QuorumPeerMain $config
               echo stopped

@@ -117,6 +117,7 @@ class ValuesTest {
                         "resources: {limits: {ephemeral-storage: 1000000}}",
                         CONTAINER + "resources.limits: absent -> {\"ephemeral-storage\":\"1000000\"}"),
                 example("storage", "storage: 10Gi", CLAIM + "resources.requests.storage: 50Gi -> 10Gi"),
+                example("adopt", "adopt: true", CONFIG + "data.adopt: absent -> true"),
                 example("startEmpty", "startEmpty: true"),
                 example("storageClass", "storageClass: fast", CLAIM + "storageClassName: absent -> fast"),
                 example(

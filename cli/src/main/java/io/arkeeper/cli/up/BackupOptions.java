@@ -43,7 +43,9 @@ final class BackupOptions {
     /** The values with the names of the Secrets, and with a claim, which the chart requires for a folder. */
     ChartValues in(ChartValues values) {
         List<String> documents = new ArrayList<>(values.documents());
-        documents.add("backup: {existingClaim: %s}\n".formatted(ReleaseReader.THIS_MACHINE));
+        if (documents.stream().anyMatch(document -> document.contains("backup"))) {
+            documents.add("backup: {existingClaim: %s}\n".formatted(ReleaseReader.THIS_MACHINE));
+        }
         credentials.ifPresent(_ -> documents.add("backup: {s3: {existingSecret: %s}}\n".formatted(S3)));
         key.ifPresent(_ -> documents.add("backup: {encryption: {existingSecret: %s}}\n".formatted(KEYS)));
         return new ChartValues(documents);

@@ -207,7 +207,7 @@ final class ReleaseReaderTest {
                 changed("{name: tmp, emptyDir: {}}", "{name: tmp, secret: {secretName: tls}}"),
                 "StatefulSet myzk-zookeeper.spec.template.spec.volumes[1] uses the Secret tls, which the chart does"
                         + " not create and local runs do not have: use tls.selfSigned for TLS and --users for users,"
-                        + " and remove auth.quorum and auth.kerberos");
+                        + " --s3-credentials and --backup-key for a backup, and remove auth.quorum and auth.kerberos");
         assertRefused(
                 changed("{fieldRef: {fieldPath: metadata.name}}", "{fieldRef: {fieldPath: spec.nodeName}}"),
                 "environment variable ARKEEPER_POD_NAME refers to the pod field spec.nodeName,"

@@ -12,12 +12,13 @@ help: ## Show this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9-]+):.*## (.*)/  make \1\t\2/' | expand -t 23
 
 build: ## Compile and package all modules, without tests
-	@$(MVN) -q -DskipTests package
+	@$(MVN) -q -T2 -DskipTests package
 
-test: ## Check formatting and run the tests for every commit, as root side by side; prints the slowest
+# Tests of one module start the programs of another, so all are built first.
+test: build ## Check formatting and run the tests for every commit, as root side by side; prints the slowest
 	@$(call verify,!long)
 
-test-long: ## Run the tests that are too slow for every commit
+test-long: build ## Run the tests that are too slow for every commit
 	@$(call verify,long)
 
 format: ## Format all sources

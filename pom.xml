@@ -34,7 +34,7 @@
         <checks.skip>false</checks.skip>
         <!-- The tags of the tests to run: `make test` leaves out "long", `make test-long` runs only these. -->
         <groups>any() | none()</groups>
-        <!-- Test processes end before the optimising compiler pays off, unless they hash real images. -->
+        <!-- Test processes end before the optimising compiler pays off, unless they hash large files. -->
         <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
         <test.flags>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC</test.flags>
         <!-- How many processes run tests, and their `java`; `scripts/side-by-side` sets both. -->

@@ -11,6 +11,10 @@
     <name>Arkeeper bundle</name>
     <description>OCI layouts in one file, and the image built without Docker and without a registry.</description>
 
+    <properties>
+        <test.compiler/>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.apache.commons</groupId>

@@ -204,6 +204,7 @@ final class KerberosIT {
     }
 
     @Test
+    @Tag("long")
     void noClientIsTheSuperuserByName() throws Exception {
         Path mighty = kdc.keytab("super");
         Path app = kdc.keytab("app");

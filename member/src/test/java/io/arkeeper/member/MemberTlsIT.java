@@ -41,6 +41,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -295,6 +296,7 @@ final class MemberTlsIT {
     }
 
     @Test
+    @Tag("long")
     void threeMembersFormWithTls_andRotationCostsNoWriteAndNoSession() throws Exception {
         try (TestMember first = start(0, 3);
                 TestMember second = start(1, 3);

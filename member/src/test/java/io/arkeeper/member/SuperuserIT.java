@@ -253,6 +253,7 @@ final class SuperuserIT {
     }
 
     @Test
+    @Tag("long")
     void theShellIsZkCliWithSuchATicket() throws Exception {
         try (MemberProcess member = member("logLevel=ERROR\n")) {
             ofApp("/app");

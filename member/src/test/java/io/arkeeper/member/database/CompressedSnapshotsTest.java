@@ -15,6 +15,7 @@ import java.util.Locale;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.persistence.SnapStream.StreamMode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,6 +71,7 @@ final class CompressedSnapshotsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"GZIP", "SNAPPY"})
+    @Tag("long")
     void damageIsAFindingAndAMemberStartsAllTheSame(StreamMode mode) throws IOException {
         DatabaseFiles files = write(mode);
         byte[] whole = Files.readAllBytes(newest(files, mode));

@@ -21,6 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ final class RealMembersIT {
     }
 
     @Test
+    @Tag("long")
     void withTlsAndUsers_upSaysHowToConnect_andADrillLogsIn() throws Exception {
         Path users = Files.writeString(state.resolve("users.env"), "# of the=shop\n0815=correct horse: \"battery\"\n");
         Run up = run(

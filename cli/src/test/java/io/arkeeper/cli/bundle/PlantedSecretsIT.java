@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands as processes with known secrets, and searches everything they write for these secrets: output,
  * logs, files, the arguments and environments of the members, the bundle.
  */
+@Tag("long")
 final class PlantedSecretsIT {
 
     private static final String KEY_PASSWORD = "planted-key-password-8d1f";

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,7 @@ final class PushCommandIT {
      */
     @ParameterizedTest
     @ValueSource(ints = {48, 50, 52, 55, 60})
+    @Tag("long")
     void aPushThatIsKilledHalfWaySendsOnlyTheRest(int percent) throws Exception {
         Tool skopeo = Tool.require("skopeo");
         Path file = SampleImage.ofLayers(directory.resolve("blobs"), LIKE_OURS).writeTo(directory.resolve("image.tar"));

@@ -54,6 +54,12 @@ final class EverythingTest {
             Map.entry("serviceMonitor.labels", "ChartIT"),
             Map.entry("merge.podMonitor", "ChartIT"),
             Map.entry("merge.serviceMonitor", "ChartIT"),
+            Map.entry("adopt", "AdoptIT"),
+            Map.entry("backup.target", "BackupPageIT"),
+            Map.entry("backup.existingClaim", "BackupPageIT"),
+            Map.entry("backup.s3.endpoint", "BackupPageIT"),
+            Map.entry("backup.s3.existingSecret", "BackupPageIT"),
+            Map.entry("backup.encryption.existingSecret", "BackupPageIT"),
             Map.entry("image.registry", "RealClusterIT"),
             Map.entry("image.tag", "RealClusterIT"),
             Map.entry("image.digest", "RegistryIT"));
@@ -75,6 +81,12 @@ final class EverythingTest {
             Map.entry("tls.certManager.renewBefore", "cert-manager"),
             Map.entry("merge.certificate", "cert-manager"),
             Map.entry("auth.quorum.user", "another name in AuthIT"),
+            Map.entry("startEmpty", "an upgrade without adopt in DependencyIT"),
+            Map.entry("backup.s3.region", "a server with a region in BackupPageIT"),
+            Map.entry("backup.s3.virtualHosted", "a DNS name for the bucket"),
+            Map.entry("backup.retentionDays", "a test that runs for hours"),
+            Map.entry("backup.snapshotHours", "a test that runs for hours"),
+            Map.entry("backup.verifyHours", "a test that runs for hours"),
             Map.entry("global", "a parent chart, which GlobalValuesTest renders"),
             Map.entry("enabled", "it is for a chart that has this one in it, and changes nothing"));
 

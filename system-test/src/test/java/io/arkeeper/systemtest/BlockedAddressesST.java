@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,7 @@ final class BlockedAddressesST {
     }
 
     @Test
+    @Tag("long")
     void aClientAddressIsBlockedForTenSeconds_othersAreServed() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3);
                 NormalClient normal = new NormalClient(TestEnsemble.connect(ensemble.clients()))) {
@@ -119,6 +121,7 @@ final class BlockedAddressesST {
     }
 
     @Test
+    @Tag("long")
     void handshakesThatFailAreMalformedToo_thoseOfClientsAreNot() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(
                 root, 3, "{tls: {enabled: true, extraNames: [127.0.211.1]}, limits: {malformedPerSecond: 1}}")) {

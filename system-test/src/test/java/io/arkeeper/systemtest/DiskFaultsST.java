@@ -71,6 +71,7 @@ final class DiskFaultsST {
     }
 
     @Test
+    @Tag("long")
     void twoWipedMembersOfThreeElectNoLeaderAndSayWhy() throws Exception {
         writes.close();
         ensemble.stopAll();

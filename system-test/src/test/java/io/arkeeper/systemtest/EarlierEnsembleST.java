@@ -111,6 +111,7 @@ final class EarlierEnsembleST {
     }
 
     @Test
+    @Tag("long")
     void aDiskOfAnEarlierEnsembleWaitsUntilItIsToldToResync() throws Exception {
         earlierEnsemble(3, 4);
         ensemble.stopAll();

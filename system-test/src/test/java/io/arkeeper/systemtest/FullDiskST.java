@@ -134,6 +134,7 @@ final class FullDiskST {
     }
 
     @Test
+    @Tag("long")
     void whileAllDisksAreFullNoClientIsServed_andSessionsLast() throws Exception {
         try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {
             create(client, "/before", CreateMode.PERSISTENT);
@@ -168,6 +169,7 @@ final class FullDiskST {
     }
 
     @Test
+    @Tag("long")
     void aMemberWithAnAlmostFullDiskWarnsAndServes() throws Exception {
         String pod = ensemble.anyFollower();
 

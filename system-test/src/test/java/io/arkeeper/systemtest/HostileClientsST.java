@@ -29,6 +29,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ final class HostileClientsST {
     }
 
     @Test
+    @Tag("long")
     void aHundredThousandMalformedMessagesDoNothing() throws Exception {
         Footprints before = Footprints.of(ensemble);
         Latency quiet = quietLatency();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members with TLS that receive malformed handshakes, or handshakes that never end. */
+@Tag("long")
 final class HostileTlsST {
 
     private static final Duration QUESTION = Duration.ofSeconds(5);
@@ -107,7 +108,6 @@ final class HostileTlsST {
      * records.
      */
     @Test
-    @Tag("long")
     void malformedMessagesWithinTlsDoNothing() throws Exception {
         TestAuthority house = new TestAuthority("House");
         ClientFiles files = ClientFiles.write(root.resolve("client"), house.issue("app.example"), house);
@@ -217,7 +217,6 @@ final class HostileTlsST {
     }
 
     @Test
-    @Tag("long")
     void unfinishedHandshakesBlockNoClient() throws Exception {
         try (TestEnsemble ensemble =
                 TestEnsemble.started(root, 3, "{tls: {enabled: true, plaintextClients: true}, tickTimeMs: 2000}")) {

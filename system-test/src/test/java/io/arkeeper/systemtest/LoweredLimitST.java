@@ -14,10 +14,12 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code limits.requestBytes} is lowered after clients wrote larger znodes than it then allows. */
+@Tag("long")
 final class LoweredLimitST {
 
     private static final String LIMIT = "limits.requestBytes";

@@ -75,6 +75,7 @@ final class ObserversST {
     }
 
     @Test
+    @Tag("long")
     void anObserverIsNeverPromotedHoweverManyVotersAreLost() {
         long version = config(ensemble.leader()).version();
         ensemble.pods().automaticRestarts(false);

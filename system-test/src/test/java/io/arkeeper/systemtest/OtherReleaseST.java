@@ -10,10 +10,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member's name resolves for a moment to a pod of another release, which got the member's former address. */
+@Tag("long")
 final class OtherReleaseST {
 
     private static final String OWN = "/of-this-release";

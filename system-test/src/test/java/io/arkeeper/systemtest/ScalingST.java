@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ final class ScalingST {
     }
 
     @Test
+    @Tag("long")
     void surplusMembersThatAreKilledAreRemovedByTheOthers() throws Exception {
         underWrites(5);
         ensemble.pods().automaticRestarts(false);
@@ -93,6 +95,7 @@ final class ScalingST {
     }
 
     @Test
+    @Tag("long")
     void aRestartedMemberStaysInTheConfiguration() throws Exception {
         underWrites(3);
         String version =

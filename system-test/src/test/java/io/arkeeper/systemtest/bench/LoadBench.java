@@ -95,6 +95,7 @@ public final class LoadBench {
     }
 
     private Ensemble start(Contender contender, String heap, boolean tls) throws IOException {
+        System.out.printf("starting %s with a heap of %s%s%n", contender, heap, tls ? " and TLS" : "");
         Path directory = work.resolve("ensemble" + ensembles);
         return new Ensemble(
                 contender, new Setup(home, provider, heap, tls, List.of()), directory, SUBNET + ensembles++);

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
@@ -125,8 +127,15 @@ final class EverythingTest {
                 .map(directory -> directory.resolve(test + ".java"))
                 .filter(Files::exists)
                 .map(EverythingTest::read)
+                .map(EverythingTest::withItsPage)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** A test that follows a page of the manual takes its values from there. */
+    private static String withItsPage(String source) {
+        Matcher page = Pattern.compile("ManualPage.of\\(\"(.+?)\"").matcher(source);
+        return page.find() ? source + read(Path.of("..", "docs", page.group(1))) : source;
     }
 
     private static String read(Path file) {

@@ -30,6 +30,7 @@ import org.apache.curator.framework.recipes.cache.ChildData;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryForever;
+import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
@@ -115,21 +116,28 @@ final class BackupST {
                     curator.setData().forPath("/kept", "then".getBytes(UTF_8)).getMzxid();
             stock.setData("/kept", "later".getBytes(UTF_8), -1);
             create("kept/later");
-            stock.getData("/kept", event -> stockStates.add(event.getState()), null);
+            // Members stop one after another, so the session may return to one that still has the old data.
+            List<String> readAgain = new CopyOnWriteArrayList<>();
+            AsyncCallback.DataCallback note =
+                    (_, _, _, data, _) -> readAgain.add(data == null ? "" : new String(data, UTF_8));
+            Watcher watcher = event -> {
+                stockStates.add(event.getState());
+                stock.getData("/kept", false, note, null);
+            };
+            stock.getData("/kept", watcher, null);
             eventually().until(() -> cache.size() == 2);
 
             shell.run("arkeeper restore --at " + Zxid.text(moment));
 
             eventually().untilAsserted(() -> {
-                assertThat(stockStates)
-                        .contains(Watcher.Event.KeeperState.Expired)
-                        .doesNotContain(Watcher.Event.KeeperState.SyncConnected);
+                assertThat(stockStates).contains(Watcher.Event.KeeperState.Expired);
                 assertThat(curatorStates).containsSubsequence(ConnectionState.LOST, ConnectionState.RECONNECTED);
                 assertThat(cache.stream()).extracting(ChildData::getPath).containsExactly("/kept");
                 assertThat(cache.get("/kept").orElseThrow().getData())
                         .asString(UTF_8)
                         .isEqualTo("then");
             });
+            assertThat(readAgain).as("what the old session has read").doesNotContain("then");
             assertEachMemberHas("kept");
             String next = create("kept/next");
             assertThat(Zxid.epoch(Long.decode(next))).isGreaterThan(Zxid.epoch(moment) + 1000);

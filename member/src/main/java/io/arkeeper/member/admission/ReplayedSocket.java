@@ -16,9 +16,11 @@ final class ReplayedSocket extends Socket {
 
     private final Socket socket;
     private final InputStream in;
+    private final SocketAddress localAddress; // a system call, and LearnerHandler asks at every acknowledgement
 
     ReplayedSocket(Socket socket, byte[] read) throws IOException {
         this.socket = socket;
+        this.localAddress = socket.getLocalSocketAddress();
         this.in = new SequenceInputStream(new ByteArrayInputStream(read), socket.getInputStream());
     }
 
@@ -79,7 +81,7 @@ final class ReplayedSocket extends Socket {
 
     @Override
     public SocketAddress getLocalSocketAddress() {
-        return socket.getLocalSocketAddress();
+        return localAddress;
     }
 
     @Override

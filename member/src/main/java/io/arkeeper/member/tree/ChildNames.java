@@ -2,6 +2,8 @@ package io.arkeeper.member.tree;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,9 +20,12 @@ import java.util.List;
 public final class ChildNames extends AbstractSet<String> {
 
     private static final int LARGEST_BLOCK = 256;
+    private static final int FEWEST_TO_CACHE = 16;
+    private static final Reference<List<String>> NOT_CACHED = new WeakReference<>(null);
 
     private final List<List<byte[]>> blocks = new ArrayList<>(1); // none is empty
     private int size;
+    private Reference<List<String>> cached = NOT_CACHED;
 
     /** Adds a child. Returns false if it is there, and then keeps the longer array: a path instead of a name. */
     public synchronized boolean put(byte[] child) {
@@ -38,6 +43,7 @@ public final class ChildNames extends AbstractSet<String> {
         }
         block.add(-index - 1, child);
         size++;
+        cached = NOT_CACHED;
         if (block.size() > LARGEST_BLOCK) {
             int half = block.size() / 2;
             blocks.set(number, new ArrayList<>(block.subList(0, half)));
@@ -59,6 +65,7 @@ public final class ChildNames extends AbstractSet<String> {
         }
         block.remove(index);
         size--;
+        cached = NOT_CACHED;
         if (block.isEmpty()) {
             blocks.remove(number);
         }
@@ -117,7 +124,17 @@ public final class ChildNames extends AbstractSet<String> {
         return names().toArray();
     }
 
+    /** After a change, every client that watches the znode asks for the same list. The next collection frees it. */
     private synchronized List<String> names() {
+        List<String> names = cached.get();
+        if (names == null) {
+            names = decoded();
+            cached = size < FEWEST_TO_CACHE ? NOT_CACHED : new WeakReference<>(names);
+        }
+        return names;
+    }
+
+    private List<String> decoded() {
         List<String> names = new ArrayList<>(size);
         int prefix = 0; // the length of the parent's path and a slash, the same in all paths
         for (List<byte[]> block : blocks) {

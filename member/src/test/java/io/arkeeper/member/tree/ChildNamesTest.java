@@ -33,6 +33,17 @@ final class ChildNamesTest {
     }
 
     @Test
+    void aListShowsEachChangeSinceTheLastList() {
+        for (int number = 0; number < 40; number++) {
+            children.put(("n" + number).getBytes(UTF_8));
+            assertThat(children.toArray()).hasSize(number + 1).contains("n" + number);
+        }
+        children.delete("n7".getBytes(UTF_8));
+
+        assertThat(children.toArray()).hasSize(39).doesNotContain("n7");
+    }
+
+    @Test
     void theArrayOfThePathIsKept_whetherTheNameComesBeforeOrAfterIt() {
         byte[] path = "/parent/a".getBytes(UTF_8);
         children.put("a".getBytes(UTF_8));

@@ -4,6 +4,7 @@ import io.arkeeper.cli.MemberTraining;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.terminal.Stopwatch;
+import io.arkeeper.systemtest.bench.Znodes;
 import io.arkeeper.systemtest.kube.RunningProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,16 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 /** For {@code scripts/bench-adopt}. The arguments are a directory, and a number of znodes for each round. */
 public final class AdoptBench {
 
-    private static final int PER_PARENT = 1000;
     private static final int LARGE = 100_000; // more znodes need more than the default heap
 
     private AdoptBench() {}
@@ -110,16 +106,7 @@ public final class AdoptBench {
 
     private static void fill(OldEnsemble old, int znodes) throws Exception {
         try (ZooKeeper client = new ZooKeeper(old.clients(old.leader()), 60_000, _ -> {})) {
-            for (int done = 0; done < znodes; done += PER_PARENT) {
-                String parent = "/p" + done;
-                client.multi(IntStream.range(0, PER_PARENT)
-                        .mapToObj(number -> Op.create(
-                                number == 0 ? parent : parent + "/n" + number,
-                                new byte[100],
-                                ZooDefs.Ids.OPEN_ACL_UNSAFE,
-                                CreateMode.PERSISTENT))
-                        .toList());
-            }
+            Znodes.create(client, znodes, 100);
         }
     }
 

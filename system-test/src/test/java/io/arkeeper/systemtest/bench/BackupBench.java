@@ -15,16 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 /** What the backup costs writes, how soon it has them, and what a restore takes. */
 public record BackupBench(Path home, Path work, int turns) {
     private static final int SUBNET = 215; // and the next one
-    private static final int BATCH = 500;
     private static final Duration WARM_UP = Duration.ofSeconds(20);
     private static final Duration PERIOD = Duration.ofSeconds(2); // of the archive
 
@@ -142,7 +137,7 @@ public record BackupBench(Path home, Path work, int turns) {
         try (LocalShell shell = shell()) {
             shell.up("--set heap=2G --backup-key " + key());
             try (ZooKeeper client = shell.connect()) {
-                fill(client, znodes);
+                Znodes.create(client, znodes, 1024);
             }
             shell.run("arkeeper backup now");
             long start = System.nanoTime();
@@ -171,20 +166,6 @@ public record BackupBench(Path home, Path work, int turns) {
                     (end - start) / 1e9,
                     (replayed - start) / 1e9,
                     peak);
-        }
-    }
-
-    private static void fill(ZooKeeper client, int znodes) throws KeeperException, InterruptedException {
-        RandomData data = new RandomData(1024);
-        for (int made = 0; made < znodes; made += BATCH) {
-            String parent = "/p" + made;
-            client.multi(IntStream.range(0, BATCH)
-                    .mapToObj(i -> Op.create(
-                            i == 0 ? parent : parent + "/n" + i,
-                            data.next(),
-                            ZooDefs.Ids.OPEN_ACL_UNSAFE,
-                            CreateMode.PERSISTENT))
-                    .toList());
         }
     }
 

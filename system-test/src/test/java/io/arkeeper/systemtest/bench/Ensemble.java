@@ -153,6 +153,11 @@ final class Ensemble implements AutoCloseable {
         return Long.parseLong(total.split(" +")[2]);
     }
 
+    @Override
+    public String toString() {
+        return contender + " at " + Commands.address(subnet, 0);
+    }
+
     /** Also deletes the data, which are gigabytes. */
     @Override
     public void close() throws IOException, InterruptedException {

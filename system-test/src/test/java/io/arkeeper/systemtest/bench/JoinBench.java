@@ -76,7 +76,7 @@ public final class JoinBench {
 
     private static void fill(int znodes) throws Exception {
         try (ZooKeeper client = connect()) {
-            new Znodes(client).create(znodes);
+            Znodes.create(client, znodes, 1024);
         }
     }
 

@@ -113,6 +113,7 @@ public final class LoadBench {
     }
 
     private Map<Contender, List<Round>> compare(Workload workload, List<Ensemble> all) throws Exception {
+        System.out.println(workload.name());
         for (Ensemble ensemble : all) {
             ensemble.send(workload, TURN.multipliedBy(2)); // other requests need other compiled code
         }
@@ -148,10 +149,10 @@ public final class LoadBench {
     /** Bytes of heap for each znode. */
     private Map<Contender, List<Double>> znodes() throws Exception {
         return Turns.take(1, PLAIN_AND_OWN, contender -> contender, contender -> {
-            try (Ensemble ensemble = start(contender, "3g", false);
+            try (Ensemble ensemble = start(contender, "2g", false);
                     ZooKeeper client = ensemble.connect()) {
                 long before = ensemble.heapBytes();
-                new Znodes(client).create(ZNODES);
+                Znodes.create(client, ZNODES, 1024);
                 return (ensemble.heapBytes() - before) / (double) ZNODES;
             }
         });

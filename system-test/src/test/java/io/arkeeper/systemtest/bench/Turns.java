@@ -22,7 +22,9 @@ final class Turns {
         for (int turn = 0; turn < turns; turn++) {
             for (int i = 0; i < all.size(); i++) {
                 T next = all.get((turn + i) % all.size());
-                found.computeIfAbsent(key.apply(next), _ -> new ArrayList<>()).add(measurement.of(next));
+                F figure = measurement.of(next);
+                System.out.printf("  turn %d, %s: %s%n", turn + 1, key.apply(next), figure);
+                found.computeIfAbsent(key.apply(next), _ -> new ArrayList<>()).add(figure);
             }
         }
         return found;

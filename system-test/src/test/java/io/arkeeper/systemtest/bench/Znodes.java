@@ -1,73 +1,37 @@
 package io.arkeeper.systemtest.bench;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Fills an ensemble with znodes of 1 KiB. */
-final class Znodes {
+/** Fills an ensemble with znodes of random data. */
+public final class Znodes {
 
-    private static final int PER_PARENT = 10_000;
-    private static final int IN_FLIGHT = 500;
-    private static final byte[] KIBIBYTE = new byte[1024];
+    private static final int PER_PARENT = 1000;
+    private static final int PER_REQUEST = 200; // with single requests, servers would mostly write snapshots
+    private static final int COMMIT_LOG_COUNT = 500;
 
-    private final ZooKeeper client;
-    private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
-    private final AtomicReference<Code> failure = new AtomicReference<>();
+    private Znodes() {}
 
-    Znodes(ZooKeeper client) {
-        this.client = client;
-    }
-
-    void create(int count) throws KeeperException, InterruptedException {
-        for (int number = 0; number < count && failure.get() == null; number++) {
-            String parent = "/p" + number / PER_PARENT;
-            if (number % PER_PARENT == 0) {
-                createParent(parent);
-            }
-            inFlight.acquire();
-            begin(parent + "/n" + number, false);
+    /** Ends with small writes, which displace the large ones from the commit log in each server's heap. */
+    public static void create(ZooKeeper client, int count, int bytes) throws KeeperException, InterruptedException {
+        RandomData data = new RandomData(bytes);
+        for (int made = 0; made < count; made += PER_REQUEST) {
+            client.multi(IntStream.range(made, Math.min(count, made + PER_REQUEST))
+                    .mapToObj(number ->
+                            Op.create(path(number), data.next(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                    .toList());
         }
-        inFlight.acquire(IN_FLIGHT);
-        if (failure.get() != null) {
-            throw KeeperException.create(failure.get());
+        for (int write = 0; write <= COMMIT_LOG_COUNT; write++) {
+            client.setData(path(0), data.next(), -1);
         }
     }
 
-    private void createParent(String path) throws KeeperException, InterruptedException {
-        while (true) {
-            try {
-                client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                return;
-            } catch (KeeperException.ConnectionLossException e) {
-                Server.pause();
-            } catch (KeeperException.NodeExistsException e) {
-                return; // an earlier attempt succeeded, but its response was lost
-            }
-        }
-    }
-
-    private void begin(String path, boolean again) {
-        client.create(
-                path,
-                KIBIBYTE,
-                ZooDefs.Ids.OPEN_ACL_UNSAFE,
-                CreateMode.PERSISTENT,
-                (number, of, context, name) -> {
-                    Code code = Code.get(number);
-                    if (code == Code.CONNECTIONLOSS) {
-                        begin(path, true);
-                        return;
-                    }
-                    if (code != Code.OK && !(again && code == Code.NODEEXISTS)) {
-                        failure.set(code);
-                    }
-                    inFlight.release();
-                },
-                null);
+    private static String path(int number) {
+        String parent = "/p" + number / PER_PARENT;
+        return number % PER_PARENT == 0 ? parent : parent + "/n" + number;
     }
 }

@@ -1,15 +1,17 @@
 {{/*
 A first start without the data of the ensemble that this one replaces. zookeeper.problems.fixedSet refuses a StatefulSet
-of the same name. Helm must be allowed to list claims and StatefulSets for this, so it is checked only in a parent chart
-or with values of another chart.
+of the same name. Helm must be allowed to list claims and StatefulSets for this, so they are read only with values of
+another chart, or when the upgrade of a parent chart adds the ensemble.
 */}}
 {{- define "zookeeper.problems.earlierData" -}}
 {{- if and (or .translation.taken (not .Chart.IsRoot)) (not .Values.startEmpty) -}}
 {{- $name := include "arkeeper.fullname" . -}}
 {{- $found := include "zookeeper.inCluster" (list . "apps/v1" "StatefulSet" $name) | fromJson -}}
 {{- if or (not $found) $found.metadata.deletionTimestamp -}}
+{{- if or .translation.taken .Release.IsUpgrade -}}
 {{- range $old := print (include "zookeeper.earlierSets" .) (include "zookeeper.earlierClaims" .) | splitList " " | compact | uniq }}
 {{ $name }} would start without the data of {{ $old }}, a ZooKeeper of another chart; {{ include "zookeeper.adoptAdvice" (list $ $old) }}, or set startEmpty to true
+{{- end -}}
 {{- end -}}
 {{- if not .Chart.IsRoot -}}
 {{- include "zookeeper.problems.adoptedClaims" . -}}

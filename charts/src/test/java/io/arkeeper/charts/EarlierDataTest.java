@@ -23,6 +23,7 @@ class EarlierDataTest {
     @BeforeEach
     void parent(@TempDir Path directory) {
         release = new Upgrades(MYZK.of(ParentChart.in(directory)));
+        release.installAnotherChart();
     }
 
     @ParameterizedTest
@@ -49,6 +50,19 @@ class EarlierDataTest {
                 .containsExactly("myzk-zookeeper", "bitnami", "incubator");
         assertThat(release.render("zookeeper: {startEmpty: true}", NOW).objects())
                 .containsKey(OWN_SET);
+    }
+
+    /** Listing claims needs a right that Helm does not need otherwise. */
+    @Test
+    void anInstallationLooksForClaims_onlyWithValuesOfAnotherChart() throws Exception {
+        release.uninstall();
+        claim("data-myzk-zookeeper-0", "");
+
+        assertThat(release.render("", NOW).objects()).containsKey(OWN_SET);
+        assertThat(release.problems("zookeeper: {replicaCount: 3}", NOW))
+                .singleElement()
+                .asString()
+                .contains("would start without the data of myzk-zookeeper");
     }
 
     @Test

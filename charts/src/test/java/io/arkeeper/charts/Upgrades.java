@@ -71,6 +71,11 @@ final class Upgrades {
         return manifest;
     }
 
+    /** The next rendering is an upgrade, of a release that has no objects of this chart. */
+    void installAnotherChart() {
+        installed = true;
+    }
+
     /** Removes all objects except those with the annotation that keeps them. */
     void uninstall() {
         objects.keySet().removeIf(key -> {

@@ -136,10 +136,10 @@ public final class EnsembleSnapshotReader {
                 .toList();
     }
 
-    /** Compares all objects of the release except Secrets, whose contents this program must not show. */
+    /** Compares all objects of the ensemble except Secrets, whose contents this program must not show. */
     private List<ManualEdit> edits(List<Tree> sets, Optional<HelmRelease> release) {
-        return release.filter(HelmRelease::isDeployed).map(known -> RenderedManifest.of(known.manifest())).stream()
-                .flatMap(manifest -> manifest.objects().values().stream())
+        return release.filter(HelmRelease::isDeployed).stream()
+                .flatMap(OtherChart::ownObjects)
                 .filter(made -> !made.requiredText("kind").equals("Secret"))
                 .map(made -> ask(() -> edits(made, sets)))
                 .toList()

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognises releases and StatefulSets of other charts: an upgrade with this chart would replace them. */
 public final class OtherChart {
@@ -41,6 +42,17 @@ public final class OtherChart {
         return Optional.of(release.chart())
                 .filter(chart -> !OWN.matcher(chart).matches())
                 .filter(chart -> of(release).isEmpty());
+    }
+
+    /** The objects of a release without those of a parent chart and its other dependencies. */
+    static Stream<Tree> ownObjects(HelmRelease release) {
+        boolean isAlone = OWN.matcher(release.chart()).matches();
+        return RenderedManifest.of(release.manifest()).objects().values().stream()
+                .filter(object -> isAlone
+                        || "zookeeper"
+                                .equals(object.tree("metadata")
+                                        .textsByKey("labels")
+                                        .get("app")));
     }
 
     /** What created a StatefulSet with a name that this chart needs; empty if this chart did. */

@@ -86,6 +86,22 @@ class EnsembleSnapshotReaderTest {
     }
 
     @Test
+    void objectsOfAParentChartAreNotCompared() {
+        HelmSecret release = new HelmSecret(1, "deployed", FakeCluster.NOW, Map.of(), """
+                {apiVersion: v1, kind: Service, metadata: {name: myzk-solr, labels: {app: solr}}}
+                ---
+                {apiVersion: v1, kind: Service, metadata: {name: myzk-zookeeper, labels: {app: zookeeper}}}
+                """);
+        FakeCluster cluster = FakeCluster.installed(release.of("solr"))
+                .withoutObject("/api/v1/namespaces/prod/services/myzk-solr")
+                .withoutObject("/api/v1/namespaces/prod/services/myzk-zookeeper");
+
+        assertThat(reader(cluster).read().edits())
+                .extracting(ManualEdit::object)
+                .containsExactly("Service/myzk-zookeeper");
+    }
+
+    @Test
     void unreadableObjectsDoNotCountAsDeleted() {
         FakeCluster cluster = installed()
                 .withoutObject("/api/v1/namespaces/prod/services/myzk-zookeeper")

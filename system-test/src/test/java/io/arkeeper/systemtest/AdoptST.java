@@ -14,6 +14,7 @@ import io.arkeeper.core.report.Coverage;
 import io.arkeeper.systemtest.adopt.OldEnsemble;
 import io.arkeeper.systemtest.adopt.SessionWriter;
 import io.arkeeper.systemtest.kube.RunningProgram;
+import io.arkeeper.testing.ManualPage;
 import io.arkeeper.testing.TestAuthority;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -58,6 +59,32 @@ final class AdoptST {
             test.assertNothingLost();
             assertThat(test.moved.instance().pods()).allMatch(pod -> pod.restarts() == 0);
             assertThat(test.old.log(1)).content().doesNotContain("Invalid configuration", "Backward compatibility");
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void thePagesLocalCommand() throws Exception {
+        try (OldEnsemble old = new OldEnsemble(root, "3.9.3", List.of(1, 2, 3));
+                LocalShell shell = new LocalShell(root)) {
+            old.start(old.ids());
+            try (ZooKeeper client = CheckedWrites.connect(old.clients(1))) {
+                client.create("/old", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            Files.copy(old.config(1), root.resolve("zoo.cfg"));
+            String command = ManualPage.of("migrate.md").commands().stream()
+                    .filter(line -> line.contains("--local"))
+                    .findFirst()
+                    .orElseThrow();
+
+            Process adopt = shell.begin(command.replaceFirst("1=[^\"]+", old.servers()));
+            assertThat(adopt.inputReader().lines().anyMatch(line -> line.contains(WAITS)))
+                    .isTrue();
+            old.stop(old.followers());
+            old.stop(old.ids());
+
+            assertThat(adopt.onExit()).succeedsWithin(OldEnsemble.DEADLINE).returns(0, Process::exitValue);
+            assertThat(shell.run("arkeeper zk -- ls /")).contains("[old, zookeeper]");
         }
     }
 

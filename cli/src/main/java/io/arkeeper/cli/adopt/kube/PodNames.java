@@ -63,7 +63,7 @@ record PodNames(Move move) {
         Map<String, String> labels =
                 Map.of("kubernetes.io/service-name", headless, "endpointslice.kubernetes.io/managed-by", "arkeeper.io");
         return Map.of(
-                "metadata", Map.of("name", Trees.name(service), "labels", labels),
+                "metadata", Map.of("name", sliceName(headless), "labels", labels),
                 "addressType", address.contains(":") ? "IPv6" : "IPv4",
                 "ports",
                         service.tree("spec").trees("ports").stream()
@@ -79,6 +79,11 @@ record PodNames(Move move) {
                                         "conditions",
                                         Map.of("ready", true)))
                                 .toList());
+    }
+
+    /** It sorts after the controller's empty slice, SERVICE-xxxxx, for a name server that keeps only the last one. */
+    private static String sliceName(String headless) {
+        return headless + ".adopted";
     }
 
     boolean canMove() {
@@ -106,7 +111,10 @@ record PodNames(Move move) {
     void restore() throws InterruptedException {
         if (canMove()) {
             headless().ifPresent(new ServiceMove(move)::restore);
-            move.namespace().remove(Kind.ENDPOINT_SLICE, name());
+            move.namespace()
+                    .remove(
+                            Kind.ENDPOINT_SLICE,
+                            Trees.name(move.journal().facts().tree(SLICE)));
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Helm 3.21 inside this JVM. A rendering takes a millisecond, so tests can have many. */
+/** Helm 3.21 inside this JVM. A rendering starts no process, so tests can have many. */
 final class InProcessHelm implements Helm {
 
     static final InProcessHelm HELM = new InProcessHelm();

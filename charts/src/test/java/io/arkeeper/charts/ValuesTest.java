@@ -17,7 +17,9 @@ import static io.arkeeper.charts.InProcessHelm.HELM;
 import static io.arkeeper.charts.Release.MYZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What each value changes in the objects, in the order of values.yaml: exactly these differences to the defaults. */
 class ValuesTest {
 
+    private static final Map<String, Manifest> RENDERED_BEFORE = new HashMap<>(); // most examples share it
     private static final String DIGEST = "sha256:" + "0123456789abcdef".repeat(4);
 
     static Stream<Example> examples() {
@@ -243,8 +246,11 @@ class ValuesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void value_changesThisAndNothingElse(Example example) throws Exception {
+        if (!RENDERED_BEFORE.containsKey(example.before())) {
+            RENDERED_BEFORE.put(example.before(), HELM.render(MYZK.with(example.before())));
+        }
         List<String> differences =
-                HELM.render(MYZK.with(example.before())).differencesTo(HELM.render(MYZK.with(example.values())));
+                RENDERED_BEFORE.get(example.before()).differencesTo(HELM.render(MYZK.with(example.values())));
 
         assertThat(differences).containsExactlyInAnyOrderElementsOf(example.differences());
     }

@@ -88,6 +88,14 @@ class EnsembleSnapshotReaderTest {
     @Test
     void objectsOfAParentChartAreNotCompared() {
         HelmSecret release = new HelmSecret(1, "deployed", FakeCluster.NOW, Map.of(), """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: myzk-zookeeper, labels: {app: zookeeper}}
+                spec:
+                  replicas: 3
+                  selector: {matchLabels: {app: zookeeper}}
+                  template: {spec: {containers: [{image: "arkeeper/zookeeper:1"}]}}
+                ---
                 {apiVersion: v1, kind: Service, metadata: {name: myzk-solr, labels: {app: solr}}}
                 ---
                 {apiVersion: v1, kind: Service, metadata: {name: myzk-zookeeper, labels: {app: zookeeper}}}

@@ -80,6 +80,9 @@ public final class Archiver implements AutoCloseable {
             LogShipper shipper = duty.get().shipper();
             Optional<TimelineFiles> before = shipper.timeline();
             boolean failed = shipping.problem().isPresent();
+            if (shipper.hasBacklog()) {
+                shipping.dueIn(Duration.ZERO);
+            }
             shipping.runIfDue(shipper::ship);
             if (!shipper.timeline().equals(before)
                     || (failed && shipping.problem().isEmpty())) {

@@ -27,6 +27,7 @@ final class LogShipper {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogShipper.class);
     private static final int PIECES_IN_FOLDER = 1000; // one page of ListObjectsV2
+    private static final long BACKLOG_BYTES = TimelineFiles.FILE_BYTES / 2;
     private static final Duration TO_REACH_THE_LOG =
             Duration.ofMinutes(1); // followers can commit before the leader logs
 
@@ -41,6 +42,7 @@ final class LogShipper {
     private volatile Optional<TimelineFiles> timeline = Optional.empty();
     private volatile Optional<Position> archived = Optional.empty();
     private volatile Instant caughtUpAt;
+    private volatile long backlogAt = Long.MAX_VALUE; // a zxid
     private Optional<Instant> stuckSince = Optional.empty();
     private LogTail.Cursor cursor; // set with the timeline
     private long folder;
@@ -57,6 +59,7 @@ final class LogShipper {
 
     /** Archives what is committed and logged now. */
     synchronized void ship() throws IOException, InterruptedException {
+        backlogAt = Long.MAX_VALUE; // a target that fails is asked only once a period
         if (timeline.isEmpty()) {
             resume();
         }
@@ -76,6 +79,14 @@ final class LogShipper {
         caughtUpAt = now;
     }
 
+    /**
+     * Whether about half a file waits, judged by the size of the last transactions. It is shipped early, because many
+     * files at once would delay writes.
+     */
+    boolean hasBacklog() {
+        return term.committed() >= backlogAt;
+    }
+
     /** Whether a committed transaction cannot be read, because the log is damaged. */
     private boolean isStuck(long committed, Instant now) {
         stuckSince = stuckSince.or(() -> Optional.of(now)).filter(_ -> Zxid.counter(committed) > 0);
@@ -91,6 +102,10 @@ final class LogShipper {
         timeline.orElseThrow().add(new LogPiece(folder, cursor.last().zxid(), next.last()), records);
         pieces++;
         bytes.addAndGet(records.size());
+        long transactions = Math.min(
+                next.last().zxid() - cursor.last().zxid(),
+                Zxid.counter(next.last().zxid()));
+        backlogAt = next.last().zxid() + Math.ceilDiv(transactions * BACKLOG_BYTES, records.size());
         cursor = next;
         archived = Optional.of(next.last());
         caughtUpAt = next.last().time();

@@ -95,6 +95,24 @@ final class ArchivingIT {
     }
 
     @Test
+    void halfAFileIsShippedEarly_butNotToATargetThatHasJustFailed() throws Exception {
+        leader.useZnodesOf(900_000);
+        leader.write();
+        work();
+
+        leader.write();
+        leader.write();
+        assertThat(shipper.hasBacklog()).isFalse();
+        leader.write();
+        assertThat(shipper.hasBacklog()).isTrue();
+
+        Files.move(root.resolve("target"), root.resolve("away"));
+        Files.createFile(root.resolve("target"));
+        assertThatThrownBy(shipper::ship).isInstanceOf(IOException.class);
+        assertThat(shipper.hasBacklog()).isFalse();
+    }
+
+    @Test
     void theNextLeaderContinues_alsoIfTheFormerStillWrites() throws Exception {
         LogShipper former = shipper;
         leader.write();

@@ -27,6 +27,7 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
     private Instant now = Instant.parse("2026-03-01T00:00:00Z");
     private long logged = 1L << 32;
     private long committed = logged;
+    private int znodeBytes;
 
     TestLeader(Path volume) throws IOException {
         files = new GuardedDatabase(
@@ -41,7 +42,7 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
     void propose() throws IOException {
         pass(Duration.ofSeconds(1));
         TxnHeader header = new TxnHeader(1, 0, ++logged, millis(), ZooDefs.OpCode.create);
-        CreateTxn create = new CreateTxn("/n" + logged, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, false, -1);
+        CreateTxn create = new CreateTxn("/n" + logged, new byte[znodeBytes], ZooDefs.Ids.OPEN_ACL_UNSAFE, false, -1);
         tree.processTxn(header, create);
         Request request = new Request(1, 0, header.getType(), header, create, logged);
         request.setTxnDigest(new TxnDigest(2, tree.getTreeDigest()));
@@ -53,6 +54,10 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
         propose();
         committed = logged;
         return committed;
+    }
+
+    void useZnodesOf(int bytes) {
+        znodeBytes = bytes;
     }
 
     void nextEpoch() {

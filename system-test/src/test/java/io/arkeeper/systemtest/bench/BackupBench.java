@@ -21,6 +21,9 @@ import org.apache.zookeeper.ZooKeeper;
 public record BackupBench(Path home, Path work, int turns) {
     private static final int SUBNET = 215; // and the next one
     private static final Duration WARM_UP = Duration.ofSeconds(20);
+    private static final Duration TURN = Duration.ofSeconds(1);
+    // A turn then begins with as much to archive as it leaves.
+    private static final Duration LEAD_IN = Duration.ofMillis(300);
     private static final Duration PERIOD = Duration.ofSeconds(2); // of the archive
 
     /** Arguments: the member's distribution, an empty directory, the report's file, turns, and the most znodes. */
@@ -33,7 +36,7 @@ public record BackupBench(Path home, Path work, int turns) {
                 Path.of(arguments[2]),
                 """
                 Three members write an encrypted backup to a folder on their disk; znodes have 1 KiB of random data.
-                Writes saturate the processors: medians of %d turns, beside three members without a backup. %s.
+                Writes saturate the processors: medians of %d turns of 1 s, beside three members without a backup. %s.
 
                 | | |
                 |---|---|
@@ -75,10 +78,8 @@ public record BackupBench(Path home, Path work, int turns) {
             off.send(Workload.WRITES, WARM_UP);
             on.send(Workload.WRITES, WARM_UP);
             Map<Ensemble, List<Requests.Round>> rounds = Turns.take(turns, List.of(off, on), each -> each, each -> {
-                each.send(
-                        Workload.WRITES,
-                        PERIOD); // the measured period then archives one period's writes, of this ensemble
-                return each.send(Workload.WRITES, PERIOD);
+                each.send(Workload.WRITES, LEAD_IN);
+                return each.send(Workload.WRITES, TURN);
             });
             return row("writes a second without a backup", "%s", Requests.Round.cell(rounds.get(off)))
                     + row("writes a second with it", "%s", Requests.Round.cell(rounds.get(on)))

@@ -53,7 +53,8 @@ public final class FolderStore implements ObjectStore {
                 file,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")))) {
-            Channels.newOutputStream(channel).write(content);
+            int written = DirectWrite.beginning(file, content);
+            Channels.newOutputStream(channel.position(written)).write(content, written, content.length - written);
             channel.force(true);
         }
     }

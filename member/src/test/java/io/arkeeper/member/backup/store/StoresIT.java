@@ -2,6 +2,7 @@ package io.arkeeper.member.backup.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.arkeeper.core.backup.BackupTarget;
 import io.arkeeper.member.config.S3Settings;
@@ -49,6 +50,14 @@ final class StoresIT {
     }
 
     @Test
+    void wholeBlocksAreWrittenDirectly() throws IOException {
+        assumeThat(Files.getFileStore(root).type()).isIn("ext4", "xfs");
+
+        assertThat(DirectWrite.beginning(Files.createFile(root.resolve("a")), new byte[(1 << 20) + 1]))
+                .isEqualTo(1 << 20);
+    }
+
+    @Test
     void s3proxy() throws Exception {
         try (S3Server server = new S3Server("s3proxy", root)) {
             assertS3(server);
@@ -89,7 +98,7 @@ final class StoresIT {
     }
 
     private static void assertContract(ObjectStore store) throws IOException {
-        byte[] large = new byte[5 << 20];
+        byte[] large = new byte[5_000_001];
         new Random(1).nextBytes(large);
         assertThat(store.list("v1/")).isEmpty();
         store.create("v1/b/large", large);

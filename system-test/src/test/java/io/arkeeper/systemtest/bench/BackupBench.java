@@ -19,7 +19,9 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** What the backup costs writes, how soon it has them, and what a restore takes. */
 public record BackupBench(Path home, Path work, int turns) {
-    private static final int SUBNET = 215; // and the next one
+    private static final int SUBNET = 215; // and the next ones
+    private static final String TARGET = "ARKEEPER_BACKUP_TARGET";
+    private static final String KEYS = "ARKEEPER_BACKUP_KEYS";
     private static final Duration WARM_UP = Duration.ofSeconds(20);
     private static final Duration TURN = Duration.ofSeconds(1);
     // A turn then begins with as much to archive as it leaves.
@@ -35,8 +37,10 @@ public record BackupBench(Path home, Path work, int turns) {
         Files.writeString(
                 Path.of(arguments[2]),
                 """
-                Three members write an encrypted backup to a folder on their disk; znodes have 1 KiB of random data.
+                Three members write a backup to a folder on the disk of their logs; znodes have 1 KiB of random data.
                 Writes saturate the processors: medians of %d turns of 1 s, beside three members without a backup. %s.
+                Ratios are taken in each turn, with the 95 %% confidence interval of their median. Lag and restores are
+                measured with encryption.
 
                 | | |
                 |---|---|
@@ -67,38 +71,45 @@ public record BackupBench(Path home, Path work, int turns) {
     }
 
     private String writes() throws Exception {
+        String keys = key().getParent().toString();
         try (Ensemble off = start(0, Map.of());
-                Ensemble on = start(
-                        1,
-                        Map.of(
-                                "ARKEEPER_BACKUP_TARGET",
-                                "file://" + work.resolve("backup"),
-                                "ARKEEPER_BACKUP_KEYS",
-                                key().getParent().toString()))) {
-            off.send(Workload.WRITES, WARM_UP);
-            on.send(Workload.WRITES, WARM_UP);
-            Map<Ensemble, List<Requests.Round>> rounds = Turns.take(turns, List.of(off, on), each -> each, each -> {
+                Ensemble on = start(1, Map.of(TARGET, "file://" + work.resolve("backup")));
+                Ensemble encrypted = start(2, Map.of(TARGET, "file://" + work.resolve("encrypted"), KEYS, keys))) {
+            List<Ensemble> all = List.of(off, on, encrypted);
+            for (Ensemble each : all) {
+                each.send(Workload.WRITES, WARM_UP);
+            }
+            Map<Ensemble, List<Requests.Round>> rounds = Turns.take(turns, all, each -> each, each -> {
                 each.send(Workload.WRITES, LEAD_IN);
                 return each.send(Workload.WRITES, TURN);
             });
             return row("writes a second without a backup", "%s", Requests.Round.cell(rounds.get(off)))
-                    + row("writes a second with it", "%s", Requests.Round.cell(rounds.get(on)))
-                    + ratio("writes a second", rounds.get(on), rounds.get(off), Requests.Round::perSecond)
-                    + ratio("p99", rounds.get(on), rounds.get(off), Requests.Round::p99);
+                    + compared("with a backup", rounds.get(on), rounds.get(off))
+                    + compared("with an encrypted one", rounds.get(encrypted), rounds.get(off));
         }
     }
 
-    private String ratio(
-            String what, List<Requests.Round> on, List<Requests.Round> off, ToDoubleFunction<Requests.Round> figure) {
+    private String compared(String what, List<Requests.Round> on, List<Requests.Round> off) {
+        return row(
+                what,
+                "%s: %s times the writes, %s times the p99",
+                Requests.Round.cell(on),
+                ratio(on, off, Requests.Round::perSecond),
+                ratio(on, off, Requests.Round::p99));
+    }
+
+    /** The median of the turns' ratios, and its 95 % confidence interval: the square root of their number to each side. */
+    private String ratio(List<Requests.Round> on, List<Requests.Round> off, ToDoubleFunction<Requests.Round> figure) {
         Figures ratios = Figures.of(
                 IntStream.range(0, turns).boxed().toList(),
                 turn -> figure.applyAsDouble(on.get(turn)) / figure.applyAsDouble(off.get(turn)));
-        return row(
-                what + ", with to without in the same turn",
-                "%.3f (quartiles %.2f and %.2f)",
+        int outside = (int) Math.max(0, turns / 2.0 - Math.sqrt(turns));
+        return String.format(
+                Locale.ROOT,
+                "%.3f [%.2f, %.2f]",
                 ratios.median(),
-                ratios.sorted().get(turns / 4),
-                ratios.sorted().get(3 * turns / 4));
+                ratios.sorted().get(outside),
+                ratios.sorted().get(turns - 1 - outside));
     }
 
     private LocalShell shell() throws IOException {

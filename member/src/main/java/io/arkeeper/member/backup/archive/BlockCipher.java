@@ -15,7 +15,7 @@ final class BlockCipher {
     private static final int TAG_BITS = 128;
     private static final int NONCE_BYTES = 12;
     // The JVM uses the processor's AES instructions only after thousands of calls, whatever their size.
-    private static final int STEP_BYTES = 1024;
+    private static final int STEP_BYTES = 4096;
 
     private final int mode;
     private final Optional<SecretKeySpec> key;

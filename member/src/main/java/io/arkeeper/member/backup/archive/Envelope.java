@@ -33,6 +33,7 @@ final class Envelope {
     private static final int SALT_BYTES = 16;
     private static final int BLOCK_BYTES = 32 << 10;
     private static final int LONGEST_BLOCK = BLOCK_BYTES + BLOCK_BYTES / 6 + 64; // Snappy's worst case, tag and length
+    private static final int SAMPLE_DISTANCE = 16 * BLOCK_BYTES;
     private static final boolean HAS_SNAPPY = hasSnappy();
 
     private final Keys keys;
@@ -58,7 +59,8 @@ final class Envelope {
         out = out.capacity() < most ? ByteBuffer.allocate(most) : out.clear();
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
-        int flags = (HAS_SNAPPY ? COMPRESSED : 0) | (key.isPresent() ? ENCRYPTED : 0);
+        boolean compressed = HAS_SNAPPY && shrinks(content, length);
+        int flags = (compressed ? COMPRESSED : 0) | (key.isPresent() ? ENCRYPTED : 0);
         out.putInt(MAGIC)
                 .put(FORMAT)
                 .put((byte) flags)
@@ -69,7 +71,7 @@ final class Envelope {
         byte[] block = new byte[LONGEST_BLOCK];
         for (int at = 0; at < length; at += BLOCK_BYTES) {
             int size = Math.min(BLOCK_BYTES, length - at);
-            ByteBuffer packed = HAS_SNAPPY
+            ByteBuffer packed = compressed
                     ? ByteBuffer.wrap(block, 0, Snappy.compress(content, at, size, block, 0))
                     : ByteBuffer.wrap(content, at, size);
             int start = out.putInt(0).position();
@@ -78,6 +80,19 @@ final class Envelope {
         }
         out.putInt(checksum(name, bytes(), out.position()));
         return Arrays.copyOf(bytes(), out.position());
+    }
+
+    /** Whether a sample loses a tenth. Data that clients have compressed or encrypted do not. */
+    private static boolean shrinks(byte[] content, int length) throws IOException {
+        byte[] block = new byte[LONGEST_BLOCK];
+        long before = 0;
+        long after = 0;
+        for (int at = 0; at < length; at += SAMPLE_DISTANCE) {
+            int size = Math.min(BLOCK_BYTES, length - at);
+            before += size;
+            after += Snappy.compress(content, at, size, block, 0);
+        }
+        return after < 0.9 * before;
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // allocated here

@@ -107,12 +107,12 @@ record Cluster(String helm) {
     }
 
     void apply(String yaml) {
-        succeed("kubectl", yaml, "apply", "--server-side", "-f", "-");
+        succeed("kubectl", yaml, "apply", "--server-side", "--force-conflicts", "-f", "-");
     }
 
     /** Objects without a namespace are created in this one. */
     void apply(String namespace, String yaml) {
-        succeed("kubectl", yaml, "-n", namespace, "apply", "--server-side", "-f", "-");
+        succeed("kubectl", yaml, "-n", namespace, "apply", "--server-side", "--force-conflicts", "-f", "-");
     }
 
     Program.Ended tryHelm(String values, String... arguments) {

@@ -250,7 +250,8 @@ final class RealClusterIT {
         Run preflight = run(reader, "", List.of("preflight"));
         assertThat(preflight.exitCode()).isEqualTo(ExitCode.CLUSTER_UNFIT);
         assertThat(preflight.out())
-                .contains("fail  rights", "statefulsets.apps", "`zk` needs to get pods/exec and create pods/exec");
+                .contains(
+                        "fail  rights", "statefulsets.apps", "`zk` needs to get pods/exec"); // from 1.35 also to create
         assertThat(run(withToken("nonsense"), "", List.of("status")).exitCode()).isEqualTo(ExitCode.CLUSTER_DENIED);
     }
 

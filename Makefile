@@ -3,7 +3,8 @@
 SHELL := /bin/bash
 # the JDK is found the way ./arkeeper finds it, because `java` may be an older one
 MVN := source scripts/jdk && find_jdk && mvn -B -ntp
-verify = $(MVN) verify '-Dgroups=$(1)' $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
+# GOGC: Helm renders faster with fewer garbage collections
+verify = export GOGC=400; $(MVN) verify '-Dgroups=$(1)' $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
 
 .DEFAULT_GOAL := help
 .PHONY: help build test test-long format generate test-arm64 test-cluster bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-adopt bench-backup bench-tls bench-bundle soak clean

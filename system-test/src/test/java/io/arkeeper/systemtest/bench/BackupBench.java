@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooKeeper;
 
 /** What the backup costs writes, how soon it has them, and what a restore takes. */
-public record BackupBench(Path home, Path work, Path memory, int turns) {
-    private static final int SUBNET = 215; // and the next ones
+public record BackupBench(Path home, Path work, int turns) {
+    private static final int SUBNET = 215; // and the next one
     private static final String TARGET = "ARKEEPER_BACKUP_TARGET";
     private static final String KEYS = "ARKEEPER_BACKUP_KEYS";
     private static final Duration WARM_UP = Duration.ofSeconds(20);
@@ -28,22 +28,19 @@ public record BackupBench(Path home, Path work, Path memory, int turns) {
     private static final Duration LEAD_IN = Duration.ofMillis(300);
     private static final Duration PERIOD = Duration.ofSeconds(2); // of the archive
 
-    /**
-     * Arguments: the member's distribution, an empty directory, the report's file, turns, the most znodes, and an empty
-     * directory in memory.
-     */
+    /** Arguments: the member's distribution, an empty directory, the report's file, turns, and the most znodes. */
     public static void main(String[] arguments) throws Exception {
-        BackupBench bench = new BackupBench(
-                Path.of(arguments[0]), Path.of(arguments[1]), Path.of(arguments[5]), Integer.parseInt(arguments[3]));
+        BackupBench bench =
+                new BackupBench(Path.of(arguments[0]), Path.of(arguments[1]), Integer.parseInt(arguments[3]));
         int znodes = Integer.parseInt(arguments[4]);
         Files.writeString(bench.key(), "k".repeat(32));
         Files.writeString(
                 Path.of(arguments[2]),
                 """
-                Znodes have 1 KiB of random data, and writes saturate the processors: medians of %d turns of 1 s. %s.
-                Ratios are taken in each turn, with the 95 %% confidence interval of their median. A folder in memory,
-                emptied before each turn, stands for a volume on another machine. S3 is not measured: it adds TLS and
-                two checksums. Lag and restores are those of an encrypted folder on disk.
+                Three members write an encrypted backup to a folder on the disk of all their logs. Writes of 1 KiB
+                saturate the processors: medians of %d turns of 1 s, beside three members without a backup. %s.
+                Ratios are taken in each turn, with the 95 %% confidence interval of their median. S3 is not measured: it
+                adds TLS and two checksums. Restored znodes have 1 KiB of random bytes.
 
                 | | |
                 |---|---|
@@ -76,54 +73,25 @@ public record BackupBench(Path home, Path work, Path memory, int turns) {
     private String writes() throws Exception {
         String keys = key().getParent().toString();
         try (Ensemble off = start(0, Map.of());
-                Ensemble on = start(1, Map.of(TARGET, "file://" + memory, "ARKEEPER_BACKUP_VERIFY_HOURS", "0"));
-                Ensemble encrypted = start(2, Map.of(TARGET, "file://" + work.resolve("encrypted"), KEYS, keys))) {
-            List<Ensemble> all = List.of(off, on, encrypted);
-            for (Ensemble each : all) {
-                each.send(Workload.WRITES, WARM_UP);
-            }
-            Map<Ensemble, List<Requests.Round>> rounds = Turns.take(turns, all, each -> each, each -> {
-                if (each.equals(on)) {
-                    freeMemory();
-                }
-                each.send(Workload.WRITES, LEAD_IN);
-                return each.send(Workload.WRITES, TURN);
-            });
-            return row("writes a second without a backup", "%s", Requests.Round.cell(rounds.get(off)))
-                    + compared("with a backup to memory", rounds.get(on), rounds.get(off))
-                    + compared(
-                            "with an encrypted one on the disk of all three logs",
-                            rounds.get(encrypted),
-                            rounds.get(off));
+                Ensemble on = start(1, Map.of(TARGET, "file://" + work.resolve("backup"), KEYS, keys))) {
+            off.send(Workload.TEXT_WRITES, WARM_UP);
+            on.send(Workload.TEXT_WRITES, WARM_UP);
+            return compare("JSON", Workload.TEXT_WRITES, off, on) + compare("random bytes", Workload.WRITES, off, on);
         }
     }
 
-    /** Empties the finished files of the log. The leader reads only their names. */
-    private void freeMemory() throws IOException {
-        new ProcessBuilder(
-                        "find",
-                        memory.toString(),
-                        "-path",
-                        "*/log/*/0*",
-                        "-size",
-                        "+0",
-                        "-exec",
-                        "truncate",
-                        "-s0",
-                        "{}",
-                        "+")
-                .start()
-                .onExit()
-                .join();
-    }
-
-    private String compared(String what, List<Requests.Round> on, List<Requests.Round> off) {
+    private String compare(String data, Workload workload, Ensemble off, Ensemble on) throws Exception {
+        Map<Ensemble, List<Requests.Round>> rounds = Turns.take(turns, List.of(off, on), each -> each, each -> {
+            each.send(workload, LEAD_IN);
+            return each.send(workload, TURN);
+        });
         return row(
-                what,
-                "%s: %s times the writes, %s times the p99",
-                Requests.Round.cell(on),
-                ratio(on, off, Requests.Round::perSecond),
-                ratio(on, off, Requests.Round::p99));
+                "writes of %s a second, without and with the backup".formatted(data),
+                "%s and %s: %s times the writes, %s times the p99",
+                Requests.Round.cell(rounds.get(off)),
+                Requests.Round.cell(rounds.get(on)),
+                ratio(rounds.get(on), rounds.get(off), Requests.Round::perSecond),
+                ratio(rounds.get(on), rounds.get(off), Requests.Round::p99));
     }
 
     /** The median of the turns' ratios, and its 95 % confidence interval: the square root of their number to each side. */

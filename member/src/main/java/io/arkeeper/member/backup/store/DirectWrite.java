@@ -26,7 +26,7 @@ final class DirectWrite {
      */
     static int beginning(Path file, byte[] content) {
         int length = content.length - content.length % ALIGNMENT;
-        if (length == 0) {
+        if (length < 2 * STEP) { // not worth a second channel
             return 0;
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, direct());

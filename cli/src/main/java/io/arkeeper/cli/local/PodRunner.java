@@ -51,6 +51,7 @@ final class PodRunner {
     private boolean closed;
     private int generation; // which process an answer belongs to
     private Optional<Process> process = Optional.empty();
+    private Optional<ProcessId> processId = Optional.empty(); // read once: an exited process has no start time
     private LastMessage currentOutput = new LastMessage();
     private Optional<String> lastMessage = Optional.empty();
     private PodState publishedState = PodState.STOPPED;
@@ -155,6 +156,7 @@ final class PodRunner {
         try {
             Process launched = launcher.launch(pod, newPod);
             process = Optional.of(launched);
+            processId = Optional.of(ProcessId.of(launched.toHandle()));
             Thread listening = Thread.ofPlatform().name("log-" + pod).daemon().start(() -> listen(launched, output));
             Thread.ofVirtual().start(() -> awaitEnd(launched, listening, started));
         } catch (IOException e) {
@@ -189,6 +191,7 @@ final class PodRunner {
     private void ended(int whichGeneration, int code) {
         if (whichGeneration == generation) {
             process = Optional.empty();
+            processId = Optional.empty();
             lastMessage = currentOutput.sentence();
             perform(life.exited(code, ticker.nanos()));
         }
@@ -237,7 +240,7 @@ final class PodRunner {
                 life.reason(),
                 life.restarts(),
                 since,
-                process.map(running -> ProcessId.of(running.toHandle())),
+                processId,
                 life.lastExit(),
                 lastMessage);
         if (!published.equals(Optional.of(status))) {

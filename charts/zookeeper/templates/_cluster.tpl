@@ -7,6 +7,15 @@ true
 {{- end -}}
 {{- end -}}
 
+{{/*
+Only for checks: no object may depend on it.
+*/}}
+{{- define "zookeeper.isUpgrade" -}}
+{{- if .Release.IsUpgrade -}}
+true
+{{- end -}}
+{{- end -}}
+
 {{- define "zookeeper.isOpenShift" -}}
 {{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" -}}
 true

@@ -8,7 +8,7 @@ another chart, or when the upgrade of a parent chart adds the ensemble.
 {{- $name := include "arkeeper.fullname" . -}}
 {{- $found := include "zookeeper.inCluster" (list . "apps/v1" "StatefulSet" $name) | fromJson -}}
 {{- if or (not $found) $found.metadata.deletionTimestamp -}}
-{{- if or .translation.taken .Release.IsUpgrade -}}
+{{- if or .translation.taken (include "zookeeper.isUpgrade" .) -}}
 {{- range $old := print (include "zookeeper.earlierSets" .) (include "zookeeper.earlierClaims" .) | splitList " " | compact | uniq }}
 {{ $name }} would start without the data of {{ $old }}, a ZooKeeper of another chart; {{ include "zookeeper.adoptAdvice" (list $ $old) }}, or set startEmpty to true
 {{- end -}}

@@ -130,9 +130,7 @@ final class Upgrades {
                     Files.writeString(
                             file.resolveSibling("cluster.json"), withLists().toString());
                 } else if (file.endsWith("_cluster.tpl")) {
-                    replace(file, Map.of(HAS_CLUSTER, "if true", FOUND, FOUND));
-                } else if (file.endsWith("_problems_of_data.tpl")) {
-                    replace(file, Map.of(IS_UPGRADE, String.valueOf(installed)));
+                    replace(file, Map.of(HAS_CLUSTER, "if true", FOUND, FOUND, IS_UPGRADE, String.valueOf(installed)));
                 } else if (file.endsWith("secret-tls.yaml")) {
                     String moment = "\"%d\"".formatted(now.getEpochSecond());
                     replace(file, Map.of(NOW, moment, IS_UPGRADE, String.valueOf(installed)));

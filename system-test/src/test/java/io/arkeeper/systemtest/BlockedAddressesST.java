@@ -75,7 +75,8 @@ final class BlockedAddressesST {
     @Test
     @Tag("long")
     void aClientAddressIsBlockedForTenSeconds_othersAreServed() throws Exception {
-        try (TestEnsemble ensemble = TestEnsemble.started(root, 3);
+        // The last address is blocked only if a round of all addresses is faster than the tolerated rate.
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 3, "{limits: {malformedPerSecond: 1}}");
                 NormalClient normal = new NormalClient(TestEnsemble.connect(ensemble.clients()))) {
             String pod = ensemble.leader();
             String address = ensemble.pods().address(pod);

@@ -43,17 +43,27 @@ public final class Relay implements AutoCloseable {
     }
 
     private void accept(ServerSocket listener, InetAddress server) {
-        try {
+        try (listener) {
             while (true) {
                 Socket caller = listener.accept();
                 open.add(caller);
-                Socket called = new Socket(server, listener.getLocalPort());
+                Socket called = connect(caller, server);
                 open.add(called);
                 Thread.startVirtualThread(() -> forward(caller, called));
                 Thread.startVirtualThread(() -> forward(called, caller));
             }
         } catch (IOException e) {
             // the relay or the server has ended
+        }
+    }
+
+    /** A server that has ended must not look like one that hangs. */
+    private static Socket connect(Socket caller, InetAddress server) throws IOException {
+        try {
+            return new Socket(server, caller.getLocalPort());
+        } catch (IOException e) {
+            caller.close();
+            throw e;
         }
     }
 

@@ -147,6 +147,26 @@ final class BackupST {
     }
 
     @Test
+    void aFolderIsListedAndVerifiedWithoutAnEnsemble() throws Exception {
+        Files.writeString(root.resolve("key"), "k".repeat(32));
+        shell.up("--backup-key key --set servers=1");
+        shell.run("arkeeper backup now");
+        awaitArchived(create("kept"));
+        shell.run("arkeeper down");
+        String verify = "arkeeper backup verify --from backup --key-file key";
+
+        assertThat(shell.run(ExitCode.NOT_RUNNING, "arkeeper backup list")).contains("--from PATH");
+        assertThat(shell.run("arkeeper backup list never-started --from backup"))
+                .containsPattern("(?m)^1 .* nothing$");
+        assertThat(shell.run(verify))
+                .containsPattern("[1-9]\\d* digests? match")
+                .contains("is verified");
+
+        shell.run("truncate -s 50 backup/v1/*/znodes/*/1");
+        assertThat(shell.run(ExitCode.NOT_VERIFIED, verify)).contains("the backup is damaged");
+    }
+
+    @Test
     @Tag("long")
     void anEphemeralVolumeSurvivesTheRestartOfARestore() throws Exception {
         shell.up("--set servers=1,ephemeral=true");

@@ -37,9 +37,7 @@ record LocalMemberClient(Instance instance, MemberDistribution distribution) imp
 
     @Override
     public PodProcess java(String pod, List<String> arguments) throws IOException {
-        return new LocalProcess(new ProcessBuilder(distribution.java(arguments))
-                .redirectErrorStream(true)
-                .start());
+        return LocalProcess.start(distribution, arguments);
     }
 
     @Override

@@ -1,13 +1,24 @@
 package io.arkeeper.cli.access;
 
 import io.arkeeper.cli.kube.PodProcess;
+import io.arkeeper.cli.local.MemberDistribution;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 
-/** A program beside a member on this machine. */
-record LocalProcess(Process process) implements PodProcess {
+/** A program of the member's distribution on this machine. */
+public record LocalProcess(Process process) implements PodProcess {
+
+    /** @param arguments the JVM's further flags, and the main class */
+    public static LocalProcess start(MemberDistribution distribution, List<String> arguments) throws IOException {
+        return new LocalProcess(new ProcessBuilder(distribution.java(arguments))
+                .redirectErrorStream(true)
+                .start());
+    }
+
     @Override
     public OutputStream input() {
         return process.getOutputStream();

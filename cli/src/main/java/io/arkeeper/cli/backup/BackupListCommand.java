@@ -1,8 +1,6 @@
 package io.arkeeper.cli.backup;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.arkeeper.cli.access.MemberClient;
-import io.arkeeper.cli.access.MemberClients;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.OutputFormat;
@@ -64,16 +62,13 @@ final class BackupListCommand extends ReleaseCommand {
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         Map<String, Object> request = source.request("list").toMap();
-        try (MemberClient client = MemberClients.open(cli, name, where)) {
-            Tree list = new ProgramRun(new BackupMembers(client), out).run(request);
-            out.println(
-                    switch (format) {
-                        case json ->
-                            JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(list.asMap());
-                        case table -> table(list);
-                    });
-            return ExitCode.OK;
-        }
+        Tree list = new BackupReader(cli, name, where, out).run(request);
+        out.println(
+                switch (format) {
+                    case json -> JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(list.asMap());
+                    case table -> table(list);
+                });
+        return ExitCode.OK;
     }
 
     private static String table(Tree list) {

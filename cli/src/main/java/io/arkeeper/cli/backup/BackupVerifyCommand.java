@@ -1,7 +1,5 @@
 package io.arkeeper.cli.backup;
 
-import io.arkeeper.cli.access.MemberClient;
-import io.arkeeper.cli.access.MemberClients;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.ReleaseCommand;
@@ -20,6 +18,7 @@ import picocli.CommandLine.Option;
             "Replay the backup, and compare it with the digests that ZooKeeper logged.",
             "",
             "Runs as a separate process in a follower's pod, and changes no znode.",
+            "In a checkout, --from with a folder also works without an ensemble.",
             "",
             TargetKind.RULE
         },
@@ -55,16 +54,9 @@ final class BackupVerifyCommand extends ReleaseCommand {
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         Map<String, Object> request = source.request("verify").put("all", all).toMap();
-        try (MemberClient client = MemberClients.open(cli, name, where)) {
-            BackupMembers members = new BackupMembers(client);
-            try {
-                out.printf(
-                        "%s is verified.%n",
-                        new ProgramRun(members, out).run(request).requiredText("target"));
-                return ExitCode.OK;
-            } finally {
-                members.refresh(); // the leader reports the outcome
-            }
-        }
+        out.printf(
+                "%s is verified.%n",
+                new BackupReader(cli, name, where, out).run(request).requiredText("target"));
+        return ExitCode.OK;
     }
 }

@@ -30,10 +30,10 @@ final class DistributionApi {
     private static final Pattern RANGE = Pattern.compile("bytes=(?<first>[0-9]{0,18})-(?<last>[0-9]{0,18})");
     private static final String DIGEST = "Docker-Content-Digest";
 
-    private final Catalog catalog;
+    private final RegistryCatalog catalog;
     private final TokenCheck tokenCheck;
 
-    DistributionApi(Catalog catalog, TokenCheck tokenCheck) {
+    DistributionApi(RegistryCatalog catalog, TokenCheck tokenCheck) {
         this.catalog = catalog;
         this.tokenCheck = tokenCheck;
     }
@@ -89,7 +89,7 @@ final class DistributionApi {
     }
 
     private RegistryReply manifest(String name, String reference) {
-        Catalog.Repository repository = catalog.repositories().get(name);
+        RegistryCatalog.Repository repository = catalog.repositories().get(name);
         if (repository == null) {
             return nameUnknown(name);
         }
@@ -107,23 +107,23 @@ final class DistributionApi {
                         "%s has no %s, only %s".formatted(name, reference, String.join(", ", tagsOf(repository)))));
     }
 
-    private static List<String> tagsOf(Catalog.Repository repository) {
+    private static List<String> tagsOf(RegistryCatalog.Repository repository) {
         return List.copyOf(repository.tags().keySet());
     }
 
     private RegistryReply blob(String name, String digest, Optional<String> range) {
-        Catalog.Repository repository = catalog.repositories().get(name);
+        RegistryCatalog.Repository repository = catalog.repositories().get(name);
         if (repository == null) {
             return nameUnknown(name);
         }
-        Optional<Catalog.Blob> blob = repository.blob(digest);
+        Optional<RegistryCatalog.Blob> blob = repository.blob(digest);
         return blob.isEmpty()
                 ? RegistryReply.error(404, "BLOB_UNKNOWN", "%s has no blob %s".formatted(name, digest))
                 : section(blob.get(), range);
     }
 
     /** The requested part; an invalid range is ignored, as HTTP requires. */
-    private static RegistryReply section(Catalog.Blob blob, Optional<String> range) {
+    private static RegistryReply section(RegistryCatalog.Blob blob, Optional<String> range) {
         SortedMap<String, String> headers =
                 headers("application/octet-stream", blob.digest().toString());
         headers.put("Accept-Ranges", "bytes");
@@ -149,7 +149,7 @@ final class DistributionApi {
     }
 
     private RegistryReply tags(Request request, String name) {
-        Catalog.Repository repository = catalog.repositories().get(name);
+        RegistryCatalog.Repository repository = catalog.repositories().get(name);
         return repository == null
                 ? nameUnknown(name)
                 : page(

@@ -65,7 +65,7 @@ public final class RegistryServer implements AutoCloseable {
     public static RegistryServer start(
             InetSocketAddress address,
             Optional<SSLContext> tls,
-            Catalog catalog,
+            RegistryCatalog catalog,
             BlobSource blobs,
             TokenCheck tokenCheck,
             Limits limits,

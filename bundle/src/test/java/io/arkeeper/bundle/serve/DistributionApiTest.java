@@ -34,14 +34,14 @@ final class DistributionApiTest {
     @AutoClose
     private PushableFile file;
 
-    private Catalog catalog;
+    private RegistryCatalog catalog;
     private DistributionApi api;
 
     @BeforeEach
     void aBundle() throws IOException {
         sample = SampleBundle.in(directory);
         file = PushableFile.open(sample.signed("a.ark"));
-        catalog = Catalog.of(file.content(), file.layout());
+        catalog = RegistryCatalog.of(file.content(), file.layout());
         api = new DistributionApi(catalog, TokenCheck.open());
     }
 

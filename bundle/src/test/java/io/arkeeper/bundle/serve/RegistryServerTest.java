@@ -160,7 +160,7 @@ final class RegistryServerTest {
             assertThatThrownBy(() -> RegistryServer.start(
                             server.address(),
                             Optional.empty(),
-                            Catalog.of(file.content(), file.layout()),
+                            RegistryCatalog.of(file.content(), file.layout()),
                             file.layout(),
                             TokenCheck.open(),
                             RegistryServer.Limits.DEFAULT,
@@ -190,7 +190,7 @@ final class RegistryServerTest {
         return RegistryServer.start(
                 ANY_PORT,
                 tls.map(ServerTls::context),
-                Catalog.of(file.content(), file.layout()),
+                RegistryCatalog.of(file.content(), file.layout()),
                 blobs,
                 TokenCheck.open(),
                 limits,

@@ -197,7 +197,7 @@ final class ServeIT {
         return RegistryServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 tls.map(ServerTls::context),
-                Catalog.of(file.content(), file.layout()),
+                RegistryCatalog.of(file.content(), file.layout()),
                 file.layout(),
                 tokenCheck,
                 RegistryServer.Limits.DEFAULT,

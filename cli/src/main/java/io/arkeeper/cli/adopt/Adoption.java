@@ -4,8 +4,8 @@ import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.EnsembleHealth;
+import io.arkeeper.cli.terminal.StepLog;
 import io.arkeeper.cli.terminal.Stopwatch;
-import io.arkeeper.cli.terminal.Timeline;
 import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.SwitchPlanner;
@@ -37,22 +37,22 @@ public final class Adoption {
     private static final Duration LOOK_WHILE_OLD_SERVES = Duration.ofMillis(150);
 
     private final NewVoters voters;
-    private final Timeline timeline;
+    private final StepLog stepLog;
     private final Duration timeout;
     private final Runnable requireAlive;
     private final Map<String, String> told = new HashMap<>();
     private final Set<String> ordered = new HashSet<>();
 
     /** @param timeout for each step */
-    public Adoption(MemberClient members, Timeline timeline, Duration timeout) {
-        this(members, timeline, timeout, () -> {});
+    public Adoption(MemberClient members, StepLog stepLog, Duration timeout) {
+        this(members, stepLog, timeout, () -> {});
     }
 
     /** @param requireAlive is called while a member does not answer, and throws if it never will */
-    Adoption(MemberClient members, Timeline timeline, Duration timeout, Runnable requireAlive) {
+    Adoption(MemberClient members, StepLog stepLog, Duration timeout, Runnable requireAlive) {
         this.requireAlive = requireAlive;
         this.voters = new NewVoters(members);
-        this.timeline = timeline;
+        this.stepLog = stepLog;
         this.timeout = timeout;
     }
 
@@ -83,8 +83,8 @@ public final class Adoption {
                 }
                 if (state.allFollow()) {
                     state.pods()
-                            .forEach(pod ->
-                                    timeline.tell(progress(state.reports().get(pod))));
+                            .forEach(
+                                    pod -> stepLog.tell(progress(state.reports().get(pod))));
                     return true;
                 }
                 if (state.old().lacksMajority()
@@ -172,9 +172,9 @@ public final class Adoption {
                 case SwitchStep.Switch(SwitchOrder order, List<String> pods) -> {
                     voters.tell(state, pods, SwitchOrder.PATH, order.toMap());
                     if (pods.isEmpty() && acknowledgesWrite(state)) {
-                        timeline.tell("the new ensemble continues after zxid %s and has acknowledged a write"
+                        stepLog.tell("the new ensemble continues after zxid %s and has acknowledged a write"
                                 .formatted(Zxid.text(order.zxid())));
-                        timeline.tell(sentence(order.coverage()));
+                        stepLog.tell(sentence(order.coverage()));
                         return;
                     }
                 }
@@ -232,7 +232,7 @@ public final class Adoption {
 
     private void tell(String subject, String sentence) {
         if (!sentence.equals(told.put(subject, sentence))) {
-            timeline.tell(sentence);
+            stepLog.tell(sentence);
         }
     }
 

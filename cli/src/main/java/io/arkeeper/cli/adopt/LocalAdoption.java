@@ -6,7 +6,7 @@ import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.NoInstance;
-import io.arkeeper.cli.terminal.Timeline;
+import io.arkeeper.cli.terminal.StepLog;
 import io.arkeeper.cli.up.DownCommand;
 import io.arkeeper.cli.up.UsersOption;
 import io.arkeeper.core.adopt.FollowOrder;
@@ -21,21 +21,21 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
     int run(OldServerOptions old, UsersOption users) throws IOException, InterruptedException {
         OldSettings settings = old.settings();
         FollowOrder order = old.order(settings);
-        Timeline timeline = new Timeline(out);
+        StepLog stepLog = new StepLog(out);
         MemberProcesses local = members();
         requireAdopted();
         requireSame(order.servers());
-        settings.warnings().forEach(warning -> timeline.tell("warning: " + warning));
+        settings.warnings().forEach(warning -> stepLog.tell("warning: " + warning));
         if (local.instance().isEmpty()) {
             OldServerOptions.requireRunning(order.servers());
-            timeline.tell("starting the members of " + request.name());
-            local.create(settings, request.values(), users, timeline);
+            stepLog.tell("starting the members of " + request.name());
+            local.create(settings, request.values(), users, stepLog);
         } else if (!local.run()) {
-            timeline.tell("starting the members of %s again".formatted(request.name()));
+            stepLog.tell("starting the members of %s again".formatted(request.name()));
             local.start(request.values(), users);
         }
         try (MemberClient members = MemberClients.local(cli, request.name())) {
-            Adoption adoption = new Adoption(members, timeline, request.timeout(), local::requireAlive);
+            Adoption adoption = new Adoption(members, stepLog, request.timeout(), local::requireAlive);
             boolean follows = adoption.follow(order);
             if (follows) {
                 local.directory().adopted().writeServers(order.servers());
@@ -47,7 +47,7 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
             adoption.switchOnceStopped(order, request.acceptLoss());
         }
         if (OldServerOptions.anyRuns(order.servers())) {
-            timeline.tell("warning: old servers run again, and the new ensemble does not get their writes; stop them");
+            stepLog.tell("warning: old servers run again, and the new ensemble does not get their writes; stop them");
         }
         out.printf(
                 "%n%s serves on its own.%n%n  connect  %s%n  next     %s%n%n",
@@ -91,7 +91,7 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
             local.startAsBefore();
         }
         try (MemberClient members = MemberClients.local(cli, request.name())) {
-            Adoption adoption = new Adoption(members, new Timeline(out), request.timeout(), local::requireAlive);
+            Adoption adoption = new Adoption(members, new StepLog(out), request.timeout(), local::requireAlive);
             adoption.awaitPhases();
             adoption.requireUndoable();
         }

@@ -10,7 +10,7 @@ import io.arkeeper.cli.local.InstanceDirectory;
 import io.arkeeper.cli.local.StateHome.PortsInUse;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.cli.terminal.Progress;
-import io.arkeeper.cli.terminal.Timeline;
+import io.arkeeper.cli.terminal.StepLog;
 import io.arkeeper.cli.up.LocalStart;
 import io.arkeeper.cli.up.UsersOption;
 import io.arkeeper.core.adopt.OldSettings;
@@ -39,11 +39,11 @@ record MemberProcesses(CliContext cli, ReleaseName name) {
     }
 
     /** Starts them for the first time. A refused start leaves nothing behind. */
-    void create(OldSettings old, ValuesOptions values, UsersOption users, Timeline timeline)
+    void create(OldSettings old, ValuesOptions values, UsersOption users, StepLog stepLog)
             throws IOException, InterruptedException {
         boolean isNew = !Files.exists(directory().root());
         try {
-            createOnFreePorts(old, values, users, timeline);
+            createOnFreePorts(old, values, users, stepLog);
         } catch (RuntimeException e) {
             if (isNew && instance().isEmpty() && directory().adopted().exist()) {
                 directory().delete();
@@ -52,7 +52,7 @@ record MemberProcesses(CliContext cli, ReleaseName name) {
         }
     }
 
-    private void createOnFreePorts(OldSettings old, ValuesOptions values, UsersOption users, Timeline timeline)
+    private void createOnFreePorts(OldSettings old, ValuesOptions values, UsersOption users, StepLog stepLog)
             throws IOException, InterruptedException {
         try {
             directory().adopted().writeValues(old.values());
@@ -65,7 +65,7 @@ record MemberProcesses(CliContext cli, ReleaseName name) {
             directory().adopted().writeValues(old.valuesWith(ports));
             start(values, users);
             ports.forEach((setting, port) ->
-                    timeline.tell("%s is %d, because the default is in use".formatted(setting, port)));
+                    stepLog.tell("%s is %d, because the default is in use".formatted(setting, port)));
         }
     }
 

@@ -3,7 +3,7 @@ package io.arkeeper.cli.bundle;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.TextFile;
 import io.arkeeper.bundle.relocation.PushableFile;
-import io.arkeeper.bundle.serve.Catalog;
+import io.arkeeper.bundle.serve.RegistryCatalog;
 import io.arkeeper.bundle.serve.RegistryServer;
 import io.arkeeper.bundle.serve.ServeListener;
 import io.arkeeper.bundle.serve.ServerTls;
@@ -116,7 +116,7 @@ final class ServeCommand implements Callable<Integer> {
             try (RegistryServer server = RegistryServer.start(
                     address,
                     tls.map(ServerTls::context),
-                    Catalog.of(bundle.content(), bundle.layout()),
+                    RegistryCatalog.of(bundle.content(), bundle.layout()),
                     bundle.layout(),
                     tokenCheck,
                     RegistryServer.Limits.DEFAULT,

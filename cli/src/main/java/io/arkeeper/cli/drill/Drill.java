@@ -8,8 +8,8 @@ import io.arkeeper.cli.drill.DrillTarget.State;
 import io.arkeeper.cli.local.ClientProcess;
 import io.arkeeper.cli.local.EnsembleHealth;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.cli.terminal.StepLog;
 import io.arkeeper.cli.terminal.Stopwatch;
-import io.arkeeper.cli.terminal.Timeline;
 import io.arkeeper.core.report.MemberReport;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -40,12 +40,12 @@ final class Drill {
 
     private final DrillTarget target;
     private final PrintWriter out;
-    private final Timeline timeline;
+    private final StepLog stepLog;
 
     Drill(DrillTarget target, PrintWriter out) {
         this.target = target;
         this.out = out;
-        this.timeline = new Timeline(out);
+        this.stepLog = new StepLog(out);
     }
 
     int run() throws InterruptedException {
@@ -223,6 +223,6 @@ final class Drill {
     }
 
     private void tell(String sentence) {
-        timeline.tell(sentence);
+        stepLog.tell(sentence);
     }
 }

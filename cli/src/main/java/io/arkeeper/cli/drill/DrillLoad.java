@@ -6,8 +6,8 @@ import io.arkeeper.cli.drill.DrillKeys.WriteGap;
 import io.arkeeper.cli.drill.DrillTarget.MemberPod;
 import io.arkeeper.cli.drill.DrillTarget.State;
 import io.arkeeper.cli.local.EnsembleHealth;
+import io.arkeeper.cli.terminal.StepLog;
 import io.arkeeper.cli.terminal.Stopwatch;
-import io.arkeeper.cli.terminal.Timeline;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -24,13 +24,13 @@ final class DrillLoad {
 
     private final DrillTarget target;
     private final PrintWriter out;
-    private final Timeline timeline;
+    private final StepLog stepLog;
     private String told = "";
 
     DrillLoad(DrillTarget target, PrintWriter out) {
         this.target = target;
         this.out = out;
-        this.timeline = new Timeline(out);
+        this.stepLog = new StepLog(out);
     }
 
     /** Writes while {@code shouldContinue} is true. */
@@ -42,15 +42,15 @@ final class DrillLoad {
         tellChange(start);
         DrillKeys keys = DrillKeys.at(Instant.now());
         try (DrillWriter writer = DrillWriter.start(target, keys, start)) {
-            timeline.tell("a client writes below %s".formatted(keys.writes()));
+            stepLog.tell("a client writes below %s".formatted(keys.writes()));
             while (shouldContinue.getAsBoolean()) {
                 State now = target.state();
                 tellChange(now);
-                writer.follow(now).ifPresent(timeline::tell);
+                writer.follow(now).ifPresent(stepLog::tell);
                 Thread.sleep(POLL_INTERVAL_MILLIS);
             }
             WriteGap gap = writer.stop();
-            timeline.tell("%d writes were acknowledged; the longest gap was %.0f ms"
+            stepLog.tell("%d writes were acknowledged; the longest gap was %.0f ms"
                     .formatted(gap.acknowledged(), gap.longestMillis()));
             return readBack(writer, gap.acknowledged());
         }
@@ -59,11 +59,11 @@ final class DrillLoad {
     private int readBack(DrillWriter writer, int acknowledged) throws InterruptedException {
         List<String> missing = writer.missing(servingPod());
         if (!missing.isEmpty()) {
-            timeline.tell(
+            stepLog.tell(
                     "of %d acknowledged writes %d are missing: %s".formatted(acknowledged, missing.size(), missing));
             return ExitCode.WRITE_MISSING;
         }
-        timeline.tell("all %d acknowledged writes are there".formatted(acknowledged));
+        stepLog.tell("all %d acknowledged writes are there".formatted(acknowledged));
         out.printf("%nNothing was lost.%n");
         out.flush();
         return ExitCode.OK;
@@ -100,7 +100,7 @@ final class DrillLoad {
                 : "%s %d of %d members are ready."
                         .formatted(health.sentence(), pods, now.memberPods().size());
         if (!sentence.equals(told)) {
-            timeline.tell(sentence);
+            stepLog.tell(sentence);
             told = sentence;
         }
     }

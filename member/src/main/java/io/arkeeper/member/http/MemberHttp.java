@@ -95,7 +95,7 @@ public final class MemberHttp implements AutoCloseable {
         MemberReporter report = new MemberReporter(member, health, startedAt, InstantSource.system());
         refused = metrics.counts("arkeeper_http_refused_total", "Requests that were refused", "port", "status");
         unread = metrics.counts("arkeeper_http_unread_total", "Connections without a readable request", "port");
-        Counts barred = metrics.counts(
+        Counts blocked = metrics.counts(
                 "arkeeper_http_barred_connections_total", "Connections to httpsPort from blocked addresses");
         open = new Routes(
                         "httpPort",
@@ -117,7 +117,7 @@ public final class MemberHttp implements AutoCloseable {
                         Optional.of(new Routes.Encryption(
                                 tls.store().members(),
                                 BlockedAddresses.of(settings.zooCfg().limits().malformedPerSecond()),
-                                () -> barred.add(1))),
+                                () -> blocked.add(1))),
                         refusals("httpsPort"),
                         unread("httpsPort"))
                 .on("GET", MEMBER, self)

@@ -142,7 +142,7 @@ public final class HandoverBench {
             Optional<Integer> next = Optional.empty();
             while (next.isEmpty()) {
                 if (System.nanoTime() > deadline) {
-                    throw new IOException("nobody leads");
+                    throw new IOException("no server leads");
                 }
                 Server.pause();
                 next = leader(Optional.of(old));

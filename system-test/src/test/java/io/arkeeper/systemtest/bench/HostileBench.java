@@ -77,7 +77,7 @@ public final class HostileBench {
     private final class Side {
 
         private final Members members;
-        private final NormalClient honest;
+        private final NormalClient client;
         private final String kind;
         private final Attack attack;
         private final List<Latency> quiet = new ArrayList<>();
@@ -85,20 +85,20 @@ public final class HostileBench {
         private long connections;
         private long inputs;
 
-        private Side(Members members, NormalClient honest, String kind, Attack attack) {
+        private Side(Members members, NormalClient client, String kind, Attack attack) {
             this.members = members;
-            this.honest = honest;
+            this.client = client;
             this.kind = kind;
             this.attack = attack;
         }
 
         private void round() throws Exception {
-            honest.latency();
+            client.latency();
             pass(phase);
-            quiet.add(honest.latency());
-            honest.latency();
+            quiet.add(client.latency());
+            client.latency();
             Sent sent = attack(phase);
-            attacked.add(honest.latency());
+            attacked.add(client.latency());
             connections += sent.connections();
             inputs += sent.inputs();
         }
@@ -117,7 +117,7 @@ public final class HostileBench {
                     inputs / seconds,
                     latency(quiet),
                     latency(attacked),
-                    honest.failures().isEmpty() ? "" : ", " + honest.failures().size() + " failed");
+                    client.failures().isEmpty() ? "" : ", " + client.failures().size() + " failed");
         }
 
         private static String latency(List<Latency> rounds) {

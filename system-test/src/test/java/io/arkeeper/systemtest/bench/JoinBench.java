@@ -123,7 +123,7 @@ public final class JoinBench {
         return servers.stream()
                 .filter(server -> server.srvr().contains("Mode: leader"))
                 .findFirst()
-                .orElseThrow(() -> new IOException("nobody leads"));
+                .orElseThrow(() -> new IOException("no member leads"));
     }
 
     private static List<Joined> joined(List<Server> servers) throws Exception {

@@ -135,7 +135,7 @@ record Abort(Move move) {
             }
             arguments.put(member, List.of(plan.names(member)));
         }
-        pods.run("give-back", arguments).forEach((member, report) -> move.timeline()
+        pods.run("give-back", arguments).forEach((member, report) -> move.stepLog()
                 .tell(String.join(", ", plan.names(member)) + ": " + VolumePlan.sentence(report)));
         facts.textsByKey("reclaimPolicies").forEach(rebinding::reclaim);
         move.journal().note("givenBack", true); // from here on the old servers may use the volumes

@@ -12,8 +12,8 @@ import io.arkeeper.cli.command.DnsLabel;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.release.ChartRenderer;
 import io.arkeeper.cli.release.ReleaseSteps;
+import io.arkeeper.cli.terminal.StepLog;
 import io.arkeeper.cli.terminal.Stopwatch;
-import io.arkeeper.cli.terminal.Timeline;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,7 +142,7 @@ public final class ClusterAdoption {
                 release,
                 skipPreflight,
                 out,
-                new Timeline(out, Stopwatch.sinceTheProcessStarted()));
+                new StepLog(out, Stopwatch.sinceTheProcessStarted()));
         if (!request.abort()) {
             journal.reconsider(mode);
         }

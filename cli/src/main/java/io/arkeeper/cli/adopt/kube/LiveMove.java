@@ -76,7 +76,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         });
         OldServers servers = running.configuration(old);
         FollowOrder order = order(old, running);
-        move.timeline()
+        move.stepLog()
                 .tell("%s runs %d of %s; its newest snapshot has %,d bytes"
                         .formatted(
                                 old.name(),
@@ -172,7 +172,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         }
         move.journal().enter(Step.SWITCHING); // fails after an abort in the meantime
         move.fence().raise();
-        move.timeline().tell("%s can start no more pods, and keeps its claims".formatted(move.old()));
+        move.stepLog().tell("%s can start no more pods, and keeps its claims".formatted(move.old()));
         new QuorumStop(move, adoption, running).switchOver();
         move.journal().enter(Step.MOVED);
     }
@@ -191,7 +191,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         }
         redirect();
         if (names.canMove()) {
-            move.timeline()
+            move.stepLog()
                     .tell("waiting %d s for DNS caches; clients are served meanwhile".formatted(dnsTtl.toSeconds()));
         }
         if (!keepFollowing(adoption, names.canMove() ? dnsTtl.plus(ENDPOINTS_DELAY) : ENDPOINTS_DELAY)) {

@@ -12,7 +12,7 @@ import io.arkeeper.cli.kube.HelmRelease;
 import io.arkeeper.cli.local.release.ChartValues;
 import io.arkeeper.cli.release.ReleaseSteps;
 import io.arkeeper.cli.terminal.Confirmation;
-import io.arkeeper.cli.terminal.Timeline;
+import io.arkeeper.cli.terminal.StepLog;
 import io.arkeeper.core.adopt.OldServers;
 import io.arkeeper.core.adopt.OldSettings;
 import io.arkeeper.core.volumes.VolumeChoice;
@@ -32,7 +32,7 @@ record Move(
         ReleaseSteps release,
         boolean skipPreflight,
         PrintWriter out,
-        Timeline timeline) {
+        StepLog stepLog) {
 
     static final String FOLLOWING = "adopt";
     static final int MOST_VOTERS = 7;
@@ -73,7 +73,7 @@ record Move(
         EnsembleSet voters = members.set().orElseThrow();
         return new Adoption(
                 new KubernetesMemberClient(connection, voters.podNames(), voters.httpPort()),
-                timeline,
+                stepLog,
                 request.timeout());
     }
 
@@ -109,7 +109,7 @@ record Move(
     /** Keeps the values that make the members behave like the old servers. */
     void takeSettings(OldSettings settings) {
         journal.note("settings", settings.values());
-        timeline.tell("values from the old servers, unless you set others: "
+        stepLog.tell("values from the old servers, unless you set others: "
                 + settings.values().strip());
         settings.warnings().forEach(this::warn);
     }
@@ -153,7 +153,7 @@ record Move(
     }
 
     void warn(String sentence) {
-        timeline.tell("warning: " + sentence);
+        stepLog.tell("warning: " + sentence);
     }
 
     void say(String sentence) {

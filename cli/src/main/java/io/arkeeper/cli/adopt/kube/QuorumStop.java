@@ -116,9 +116,9 @@ record QuorumStop(Move move, Adoption adoption, RunningServers running) {
             try {
                 kills.get(pod).input().write("now\n".getBytes(UTF_8));
                 kills.get(pod).input().flush();
-                move.timeline().tell("stopped " + pod);
+                move.stepLog().tell("stopped " + pod);
             } catch (IOException e) {
-                move.timeline().tell("waiting for the kubelet to stop " + pod);
+                move.stepLog().tell("waiting for the kubelet to stop " + pod);
             }
         }
     }

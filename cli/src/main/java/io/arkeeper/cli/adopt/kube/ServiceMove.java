@@ -53,7 +53,7 @@ record ServiceMove(Move move) {
                             Kind.SERVICE,
                             name,
                             ClientServices.patch(service, planned().tree(name), move.name()));
-            move.timeline().tell("the Service %s leads to the new members".formatted(name));
+            move.stepLog().tell("the Service %s leads to the new members".formatted(name));
         }
     }
 
@@ -64,7 +64,7 @@ record ServiceMove(Move move) {
     void restore(Tree service) {
         UndoablePatch.undo(service, move.name()).ifPresent(undo -> {
             move.namespace().patch(Kind.SERVICE, Trees.name(service), undo.asMap());
-            move.timeline().tell("the Service %s leads to the old servers again".formatted(Trees.name(service)));
+            move.stepLog().tell("the Service %s leads to the old servers again".formatted(Trees.name(service)));
         });
     }
 

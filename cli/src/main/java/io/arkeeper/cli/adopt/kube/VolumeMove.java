@@ -140,7 +140,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         for (Tree pod : OldSet.pods(move.namespace(), move.old())) {
             move.namespace().await(Kind.POD, Trees.name(pod), "deleted", Optional::isEmpty);
         }
-        move.timeline().tell("%s is stopped".formatted(move.old()));
+        move.stepLog().tell("%s is stopped".formatted(move.old()));
     }
 
     private VolumePlan inspect() throws InterruptedException {
@@ -149,9 +149,9 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         claims.byServer()
                 .forEach((server, own) ->
                         names.put(server, List.of(own.stream().map(Trees::name).toList())));
-        move.timeline().tell("checking the volumes");
+        move.stepLog().tell("checking the volumes");
         SortedMap<Integer, Tree> reports = pods(newSet(expected(claims))).run("inspect", names);
-        reports.forEach((server, report) -> move.timeline()
+        reports.forEach((server, report) -> move.stepLog()
                 .tell(String.join(", ", names.get(server).getFirst()) + ": " + VolumePlan.sentence(report)));
         Optional<Integer> size =
                 replicas.or(() -> move.journal().facts().number("replicas").map(Math::toIntExact));
@@ -207,7 +207,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
             }
             List<String> names = own.stream().map(Trees::name).toList();
             arguments.put(member, copies() ? List.of(plan.names(member), names) : List.of(names));
-            move.timeline()
+            move.stepLog()
                     .tell("%s %s to %s"
                             .formatted(
                                     copies() ? "copying" : "moved the volume of",
@@ -220,7 +220,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
                 throw new CommandFailure(
                         ExitCode.NOT_VERIFIED, sentence, "run the same command again, or add --abort to go back");
             }
-            move.timeline().tell(sentence);
+            move.stepLog().tell(sentence);
         });
     }
 

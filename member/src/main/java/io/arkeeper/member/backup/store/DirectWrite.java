@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * Writes with {@code O_DIRECT}. Filling the page cache costs as much processor time as compression and encryption
- * together, and nobody reads a backup soon.
+ * together, and a backup is rarely read soon.
  */
 final class DirectWrite {
 

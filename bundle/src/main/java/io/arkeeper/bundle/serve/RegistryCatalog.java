@@ -16,14 +16,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The content of a served bundle by name. Documents are in memory, blobs stay in the file. */
-public final class Catalog {
+public final class RegistryCatalog {
 
     private final SortedMap<String, Repository> repositories = new TreeMap<>();
 
-    private Catalog() {}
+    private RegistryCatalog() {}
 
-    public static Catalog of(PushableContent content, BlobSource blobs) throws IOException {
-        Catalog catalog = new Catalog();
+    public static RegistryCatalog of(PushableContent content, BlobSource blobs) throws IOException {
+        RegistryCatalog catalog = new RegistryCatalog();
         for (Artifact artifact : content.all()) {
             Repository repository =
                     catalog.repositories.computeIfAbsent(artifact.repository(), name -> new Repository());

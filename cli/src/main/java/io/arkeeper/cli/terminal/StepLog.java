@@ -3,16 +3,16 @@ package io.arkeeper.cli.terminal;
 import java.io.PrintWriter;
 
 /** Prints sentences, each with the time since the start. */
-public final class Timeline {
+public final class StepLog {
 
     private final PrintWriter out;
     private final Stopwatch stopwatch;
 
-    public Timeline(PrintWriter out) {
+    public StepLog(PrintWriter out) {
         this(out, Stopwatch.sinceNow());
     }
 
-    public Timeline(PrintWriter out, Stopwatch stopwatch) {
+    public StepLog(PrintWriter out, Stopwatch stopwatch) {
         this.out = out;
         this.stopwatch = stopwatch;
     }

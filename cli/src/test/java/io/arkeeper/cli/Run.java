@@ -3,7 +3,7 @@ package io.arkeeper.cli;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.Installation;
 import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.KubeconfigFiles;
+import io.arkeeper.cli.kube.client.KubeconfigFiles;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;
 import java.io.ByteArrayInputStream;

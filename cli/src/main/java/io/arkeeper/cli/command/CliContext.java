@@ -1,9 +1,9 @@
 package io.arkeeper.cli.command;
 
 import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.Fabric8Cluster;
-import io.arkeeper.cli.kube.Kubeconfig;
-import io.arkeeper.cli.kube.KubeconfigFiles;
+import io.arkeeper.cli.kube.client.Fabric8Cluster;
+import io.arkeeper.cli.kube.client.Kubeconfig;
+import io.arkeeper.cli.kube.client.KubeconfigFiles;
 import io.arkeeper.cli.local.StateHome;
 import java.io.InputStream;
 import java.nio.file.Path;

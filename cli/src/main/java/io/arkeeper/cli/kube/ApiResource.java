@@ -27,7 +27,7 @@ public record ApiResource(String group, String version, String plural) {
     }
 
     /** The path of one object. */
-    String path(String namespace, String name) {
+    public String path(String namespace, String name) {
         String root = group.isEmpty() ? "/api/" + version : "/apis/%s/%s".formatted(group, version);
         return "%s/namespaces/%s/%s/%s".formatted(root, namespace, plural, name);
     }

@@ -36,7 +36,7 @@ public final class ChartSecrets {
      */
     public record Renewal(String secret, String why) {
 
-        String line() {
+        public String line() {
             return "~ Secret/%s: renewed, because %s".formatted(secret, why);
         }
     }

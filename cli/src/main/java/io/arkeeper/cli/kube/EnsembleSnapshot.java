@@ -245,7 +245,7 @@ public record EnsembleSnapshot(
                 .toList();
     }
 
-    static boolean cannotStart(PodCondition condition) {
+    public static boolean cannotStart(PodCondition condition) {
         return switch (condition) {
             case Unschedulable c -> true;
             case WithoutImage c -> true;

@@ -23,7 +23,7 @@ public record ManualEdit(String object, Optional<Change> change) {
     private static final Set<String> NOT_COMPARED = Set.of("apiVersion", "kind", "status");
 
     /** Compares a rendered object with the one in the cluster. */
-    static List<ManualEdit> between(Tree made, Optional<Tree> live) {
+    public static List<ManualEdit> between(Tree made, Optional<Tree> live) {
         String object = "%s/%s"
                 .formatted(made.requiredText("kind"), made.tree("metadata").requiredText("name"));
         if (live.isEmpty()) {
@@ -91,7 +91,7 @@ public record ManualEdit(String object, Optional<Change> change) {
     }
 
     /** The current and the expected value, without a full stop. */
-    String sentence() {
+    public String sentence() {
         return change.map(known -> "%s is %s, the release says %s"
                         .formatted(
                                 known.path(),

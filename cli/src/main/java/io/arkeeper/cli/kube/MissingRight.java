@@ -40,7 +40,7 @@ public record MissingRight(String user, String right, String place) {
     }
 
     /** The same with the context of the kubeconfig. */
-    String sentence(String context) {
+    public String sentence(String context) {
         return new MissingRight("%s of context '%s'".formatted(user, context), right, place).sentence();
     }
 }

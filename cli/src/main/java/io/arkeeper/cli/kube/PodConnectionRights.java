@@ -45,7 +45,7 @@ public final class PodConnectionRights {
     }
 
     /** Both rights, if the API server refuses a connection and does not say which one is missing. */
-    static MissingRight all(String context, String namespace, String resource) {
+    public static MissingRight all(String context, String namespace, String resource) {
         return right(context, namespace, List.of("get", "create"), resource);
     }
 

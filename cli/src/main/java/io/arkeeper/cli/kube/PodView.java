@@ -124,7 +124,7 @@ public record PodView(
     }
 
     /** Whether its container has ever been started. */
-    boolean hasRun() {
+    public boolean hasRun() {
         return startedAt.isPresent() || last.isPresent();
     }
 

@@ -11,7 +11,7 @@ import io.arkeeper.cli.kube.PodCondition;
 import io.arkeeper.cli.kube.PodCondition.Crashing;
 import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.PodView;
-import io.arkeeper.cli.kube.WriteCheck;
+import io.arkeeper.cli.kube.change.WriteCheck;
 import io.arkeeper.cli.local.Plural;
 import io.arkeeper.cli.terminal.LiveLines;
 import io.arkeeper.cli.terminal.Stopwatch;

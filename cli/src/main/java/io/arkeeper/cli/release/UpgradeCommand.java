@@ -7,7 +7,7 @@ import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.ReleaseCommand;
 import io.arkeeper.cli.command.ValuesOptions;
 import io.arkeeper.cli.kube.HelmRelease;
-import io.arkeeper.cli.kube.Kubeconfig;
+import io.arkeeper.cli.kube.client.Kubeconfig;
 import io.arkeeper.cli.local.release.ChartRenderer;
 import io.arkeeper.cli.local.release.ChartValues;
 import io.arkeeper.cli.release.ReleaseChange.Planned;

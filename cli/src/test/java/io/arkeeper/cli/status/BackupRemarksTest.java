@@ -2,8 +2,8 @@ package io.arkeeper.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.Doctor;
 import io.arkeeper.cli.kube.EnsembleSnapshot;
+import io.arkeeper.cli.kube.doctor.Doctor;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.backup.Position;

@@ -1,0 +1,109 @@
+package io.arkeeper.cli.kube.change;
+
+import io.arkeeper.cli.kube.ClaimView;
+import io.arkeeper.cli.kube.EnsembleSet;
+import io.arkeeper.cli.kube.EnsembleSnapshot;
+import io.arkeeper.cli.kube.PodView;
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberId;
+import io.arkeeper.core.Ports;
+import io.arkeeper.core.Role;
+import io.arkeeper.core.Seat;
+import io.arkeeper.core.membership.EnsembleView;
+import io.arkeeper.core.membership.MembershipPlanner;
+import io.arkeeper.core.membership.MembershipStep;
+import io.arkeeper.core.membership.MembershipStep.Change;
+import io.arkeeper.core.membership.Presence;
+import io.arkeeper.core.report.MemberReport;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Whether the members that a smaller ensemble does not need can be removed now.
+ *
+ * <p>It runs the leader's own planner on the current state. A member that the planner would not remove would stop while
+ * it still votes, which may cost the quorum.
+ */
+public final class ScaleCheck {
+
+    private ScaleCheck() {}
+
+    /** The obstacle, one sentence without a full stop; empty if there is none. */
+    public static Optional<String> obstacle(EnsembleSnapshot now, int servers) {
+        return obstacle(now, servers, Set.of());
+    }
+
+    /**
+     * The same while some members are not available.
+     *
+     * @param unavailable pods that serve now and are not counted, because they restart or stop while they still vote
+     */
+    public static Optional<String> obstacle(EnsembleSnapshot now, int servers, Set<String> unavailable) {
+        Optional<EnsembleConfig> config = now.config();
+        Optional<MemberReport> leader = now.health().leader();
+        if (config.isEmpty() || leader.isEmpty()) {
+            return Optional.empty(); // an ensemble that has not formed has no member to remove
+        }
+        EnsembleConfig wanted = wanted(now, config.get(), servers);
+        Set<MemberId> leaving =
+                config.get().voters().stream().filter(id -> !wanted.isVoter(id)).collect(Collectors.toSet());
+        MemberId leads = new MemberId(leader.get().id());
+        return leaving.isEmpty()
+                ? Optional.empty()
+                : remove(new EnsembleView(config.get(), leads, presences(now, unavailable), wanted, leaving, false));
+    }
+
+    /**
+     * Whether no member answers although some have run. Then the voters are not known, and a removed pod may still have
+     * a vote.
+     */
+    public static boolean areVotersUnknown(EnsembleSnapshot now) {
+        boolean hasRun = now.pods().stream().anyMatch(PodView::hasRun);
+        boolean isOneMissing = now.pods().size() < Math.max(1, now.podNames().size());
+        return now.members().isEmpty()
+                && (hasRun || (isOneMissing && now.claims().stream().anyMatch(ClaimView::isBound)));
+    }
+
+    private static EnsembleConfig wanted(EnsembleSnapshot now, EnsembleConfig config, int servers) {
+        String set = now.set().map(EnsembleSet::name).orElse("?");
+        Ports ports = Ports.DEFAULT; // only names are compared
+        EnsembleConfig wanted = config;
+        for (MemberId id : config.voters()) {
+            wanted = wanted.without(id);
+        }
+        for (int ordinal = 0; ordinal < servers; ordinal++) {
+            wanted = wanted.with(new Seat(
+                    MemberId.ofOrdinal(ordinal),
+                    set + "-" + ordinal,
+                    ports.quorum(),
+                    ports.election(),
+                    Role.VOTER,
+                    ports.client()));
+        }
+        return wanted;
+    }
+
+    private static Map<MemberId, Presence> presences(EnsembleSnapshot now, Set<String> unavailable) {
+        Map<MemberId, Presence> seen = new HashMap<>();
+        now.members().values().stream()
+                .filter(member -> member.ready() && !unavailable.contains(member.name()))
+                .forEach(member -> seen.put(new MemberId(member.id()), Presence.IN_SYNC));
+        return seen;
+    }
+
+    private static Optional<String> remove(EnsembleView view) {
+        MembershipStep step = MembershipPlanner.next(view);
+        if (!(step instanceof Change change)) {
+            return Optional.of(step.reason())
+                    .filter(reason -> view.config().voters().stream().anyMatch(view::isLeaving));
+        }
+        EnsembleConfig config = change.applyTo(view.config());
+        MemberId leader = config.isVoter(view.leader())
+                ? view.leader()
+                : config.voters().stream().filter(view::isInSync).findFirst().orElse(view.leader());
+        return remove(new EnsembleView(config, leader, view.seen(), view.wanted(), view.leaving(), false));
+    }
+}

@@ -1,0 +1,258 @@
+package io.arkeeper.cli.kube.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.bundle.trust.Pem;
+import io.arkeeper.cli.kube.client.LoginProgram.Credentials;
+import io.arkeeper.cli.kube.client.LoginProgram.NoCredentials;
+import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.InvalidSetting;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The settings of the fabric8 client for a kubeconfig, so that it sends the same requests as kubectl.
+ *
+ * <p>fabric8 ignores {@code tokenFile}, impersonation, {@code tls-server-name} and most proxies, and mixes the standard
+ * error of a login program with its answer. This class reads these itself.
+ */
+final class ClientConfig {
+
+    private static final String LEGAL_IN_HEADER_NAMES = "!#$&'*+-.^_`|~"; // beside letters and digits; RFC 9110
+    private static final List<String> READ_HERE = List.of("proxy-url", "tls-server-name", "exec", "tokenFile");
+
+    private final Tree cluster;
+    private final Tree user;
+    private final Config config;
+    private final Map<String, String> headers = new HashMap<>();
+    private final Optional<ApiRelay> relay;
+
+    /**
+     * Logs in, if the kubeconfig names a login program.
+     *
+     * @throws NoCredentials if the program gave none
+     */
+    ClientConfig(Kubeconfig kubeconfig, Map<String, String> environment, Duration connectTimeout) throws NoCredentials {
+        Map<String, Object> document = document(kubeconfig);
+        Tree all = Tree.of("kubeconfig", document);
+        this.cluster = section(all, "clusters", "cluster");
+        this.user = section(all, "users", "user");
+        this.config = Config.fromKubeconfig(json(withoutWhatIsReadHere(document)));
+        config.setConnectionTimeout(Math.toIntExact(connectTimeout.toMillis()));
+        logIn();
+        keyAlgorithm().ifPresent(config::setClientKeyAlgo);
+        impersonate();
+        this.relay = relay(URI.create(config.getMasterUrl()), environment, connectTimeout);
+        config.setCustomHeaders(headers);
+    }
+
+    Config config() {
+        return config;
+    }
+
+    /** The relay to the API server, if the kubeconfig or the environment needs one. */
+    Optional<ApiRelay> relay() {
+        return relay;
+    }
+
+    private void logIn() throws NoCredentials {
+        Optional<Path> tokenFile = filled(user, "tokenFile").map(Path::of);
+        if (tokenFile.isPresent()) {
+            token(tokenFile.get());
+            config.setOauthTokenProvider(() -> token(tokenFile.get()));
+            return;
+        }
+        boolean hasOthers = List.of("token", "username", "client-certificate", "client-certificate-data").stream()
+                .anyMatch(key -> filled(user, key).isPresent());
+        Optional<Tree> exec = user.child("exec");
+        if (exec.isEmpty() || hasOthers) {
+            return;
+        }
+        LoginProgram program = new LoginProgram(exec.get(), cluster);
+        Credentials first = program.run();
+        if (first.token().isPresent()) {
+            config.setOauthTokenProvider(new RenewedToken(program, first)::get);
+        }
+        if (first.certificate().isPresent() && first.key().isPresent()) {
+            config.setClientCertData(base64(first.certificate().get()));
+            config.setClientKeyData(base64(first.key().get()));
+        }
+    }
+
+    /** The algorithm of the client's key: fabric8 treats a key as RSA if its first line names no algorithm. */
+    private Optional<String> keyAlgorithm() {
+        if (config.getClientKeyData() == null && config.getClientKeyFile() == null) {
+            return Optional.empty();
+        }
+        try {
+            byte[] pem = config.getClientKeyData() == null
+                    ? Files.readAllBytes(Path.of(config.getClientKeyFile()))
+                    : Base64.getDecoder().decode(config.getClientKeyData());
+            String text = new String(pem, UTF_8);
+            return text.contains("BEGIN EC ") || isElliptic(text) ? Optional.of("EC") : Optional.of("RSA");
+        } catch (IOException e) {
+            throw new InvalidSetting(
+                    "the kubeconfig's client-key %s cannot be read (%s); check the path and its permissions"
+                            .formatted(config.getClientKeyFile(), e.getClass().getSimpleName()));
+        }
+    }
+
+    private static boolean isElliptic(String pem) {
+        Optional<byte[]> key = Pem.first(pem).map(Pem::content);
+        try {
+            return key.isPresent()
+                    && KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key.get())) != null;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    /** The token of a login program, which is run again when it has expired. */
+    private static final class RenewedToken {
+
+        private final LoginProgram program;
+        private Credentials last;
+
+        RenewedToken(LoginProgram program, Credentials first) {
+            this.program = program;
+            this.last = first;
+        }
+
+        synchronized String get() {
+            if (last.expires().filter(Instant.now()::isAfter).isPresent()) {
+                try {
+                    last = program.run();
+                } catch (NoCredentials e) {
+                    throw new UncheckedIOException(new IOException("the login program " + e.getMessage(), e));
+                }
+            }
+            return last.token().orElse(null);
+        }
+    }
+
+    /** Read again for each request, because the kubelet replaces a token before it expires. */
+    private static String token(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException e) {
+            throw new InvalidSetting(
+                    "the kubeconfig's tokenFile %s cannot be read (%s); check the path and its permissions"
+                            .formatted(file, e.getClass().getSimpleName()));
+        }
+    }
+
+    private void impersonate() {
+        filled(user, "as").ifPresent(name -> {
+            config.setImpersonateUsername(name);
+            config.setImpersonateGroups(user.texts("as-groups").toArray(String[]::new));
+            Map<String, List<String>> extras = new LinkedHashMap<>();
+            Tree given = user.tree("as-user-extra");
+            given.keys().forEach(key -> extras.put(headerName(key), given.texts(key)));
+            config.setImpersonateExtras(extras);
+            filled(user, "as-uid").ifPresent(uid -> headers.put("Impersonate-Uid", uid));
+        });
+    }
+
+    private static String headerName(String key) {
+        StringBuilder name = new StringBuilder();
+        for (byte each : key.getBytes(UTF_8)) {
+            boolean isLegal = each > 0 && (Character.isLetterOrDigit(each) || LEGAL_IN_HEADER_NAMES.indexOf(each) >= 0);
+            name.append(isLegal ? Character.toString(each) : "%%%02X".formatted(each));
+        }
+        return name.toString();
+    }
+
+    private Optional<ApiRelay> relay(URI server, Map<String, String> environment, Duration connectTimeout) {
+        Optional<URI> proxy = new ProxyChoice(environment).to(server, filled(cluster, "proxy-url"));
+        Optional<String> otherName = filled(cluster, "tls-server-name");
+        if (proxy.isEmpty() && otherName.isEmpty()) {
+            return Optional.empty();
+        }
+        int port = server.getPort() > 0 ? server.getPort() : server.getScheme().equals("http") ? 80 : 443;
+        try {
+            ApiRelay started = new ApiRelay(
+                    InetSocketAddress.createUnresolved(server.getHost().replaceAll("[\\[\\]]", ""), port),
+                    proxy,
+                    SSLUtils.sslContext(config).getSocketFactory(),
+                    !config.isTrustCerts(),
+                    connectTimeout);
+            config.setHttpProxy(started.address());
+            config.setHttpsProxy(started.address());
+            headers.put("Proxy-Authorization", started.password());
+            // the client asks for the certificate's name, the relay connects to the server's address
+            otherName.ifPresent(name ->
+                    config.setMasterUrl("%s://%s:%d%s".formatted(server.getScheme(), name, port, server.getRawPath())));
+            return Optional.of(started);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Tree section(Tree document, String list, String kind) {
+        return document.trees(list).stream()
+                .findFirst()
+                .map(entry -> entry.tree(kind))
+                .orElseGet(() -> Tree.of(kind, Map.of()));
+    }
+
+    private static Map<String, Object> document(Kubeconfig kubeconfig) {
+        try {
+            return JSON.std.mapFrom(kubeconfig.document());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Object withoutWhatIsReadHere(Object value) {
+        return switch (value) {
+            case Map<?, ?> map -> {
+                Map<Object, Object> rest = new LinkedHashMap<>();
+                map.forEach((key, each) -> {
+                    if (each != null && !READ_HERE.contains(String.valueOf(key))) {
+                        rest.put(key, withoutWhatIsReadHere(each));
+                    }
+                });
+                yield rest;
+            }
+            case List<?> list ->
+                list.stream().map(ClientConfig::withoutWhatIsReadHere).toList();
+            default -> value;
+        };
+    }
+
+    private static String json(Object document) {
+        try {
+            return JSON.std.asString(document);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Optional<String> filled(Tree tree, String key) {
+        return tree.text(key).filter(text -> !text.isBlank());
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,2 @@
+/** Why an ensemble is not healthy, and what to do. */
+package io.arkeeper.cli.kube.doctor;

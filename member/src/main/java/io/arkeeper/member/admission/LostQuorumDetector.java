@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
 
 /**
@@ -31,18 +32,23 @@ public final class LostQuorumDetector {
     }
 
     /**
-     * Whether no quorum can follow {@code leader}. A server counts as a follower if it was not heard or is connecting
-     * already.
+     * Whether no quorum can follow {@code leader}. A server counts as a follower if it is connecting already, or
+     * was not heard. Disconnected servers count until another one is against the leader, because ZooKeeper replaces
+     * connections during an election.
      *
      * @param round the election round in which the leader was elected
      * @param since how many votes were heard when it began to wait; earlier ones count if they are of its round or a
      *     later one
      * @param followers the servers that are connecting already
+     * @param connected the servers with a connection to the election port
      */
     public synchronized boolean leavesNoQuorumFor(
-            long leader, long round, long since, Set<Long> followers, QuorumVerifier verifier) {
+            long leader, long round, long since, Set<Long> followers, Set<Long> connected, QuorumVerifier verifier) {
         Set<Long> possible = new HashSet<>(verifier.getVotingMembers().keySet());
-        possible.removeIf(sid -> sid != leader && !followers.contains(sid) && isAgainst(sid, leader, round, since));
+        Predicate<Long> isAwaited = sid -> sid != leader && !followers.contains(sid);
+        if (possible.removeIf(isAwaited.and(sid -> isAgainst(sid, leader, round, since)))) {
+            possible.removeIf(isAwaited.and(sid -> !connected.contains(sid)));
+        }
         return !verifier.containsQuorum(possible);
     }
 

@@ -18,6 +18,7 @@ final class LostQuorumDetectorTest {
     private static final long ROUND = 7;
 
     private final LostQuorumDetector detector = new LostQuorumDetector();
+    private Set<Long> connected = Set.of(1L, 2L, 4L, 5L);
     private long since;
 
     private static QuorumMaj voters(long servers) {
@@ -35,15 +36,26 @@ final class LostQuorumDetectorTest {
         detector.hear(sid, new Vote(state == ServerState.LOOKING, leader, round));
     }
 
-    private boolean isVain(Long... followers) {
-        return detector.leavesNoQuorumFor(3, ROUND, since, Set.of(followers), voters(3));
+    private boolean isLost(Long... followers) {
+        return detector.leavesNoQuorumFor(3, ROUND, since, Set.of(followers), connected, voters(3));
     }
 
     @Test
     void aServerThatWasNotHeardMayFollow() {
-        assertThat(isVain()).isFalse();
+        assertThat(isLost()).isFalse();
         hear(1, ServerState.LOOKING, 1, ROUND);
-        assertThat(isVain()).isFalse();
+        assertThat(isLost()).isFalse();
+    }
+
+    @Test
+    void aDisconnectedServerDoesNotReplaceOneThatLooksAgain() {
+        connected = Set.of();
+        assertThat(isLost()).isFalse();
+
+        connected = Set.of(1L);
+        hear(1, ServerState.LOOKING, 1, ROUND + 1);
+        assertThat(isLost()).isTrue();
+        assertThat(isLost(2L)).isFalse();
     }
 
     @Test
@@ -51,7 +63,7 @@ final class LostQuorumDetectorTest {
         hear(1, ServerState.LOOKING, 1, ROUND);
         hear(2, ServerState.LOOKING, 3, ROUND);
 
-        assertThat(isVain()).isFalse();
+        assertThat(isLost()).isFalse();
     }
 
     @Test
@@ -60,16 +72,16 @@ final class LostQuorumDetectorTest {
         hear(2, ServerState.LOOKING, 1, ROUND);
         hear(1, ServerState.LEADING, 1, ROUND);
 
-        assertThat(isVain()).isTrue();
+        assertThat(isLost()).isTrue();
     }
 
     @Test
     void aServerThatFollowsAnotherOrLooksAgainWillNotFollow() {
         hear(1, ServerState.LOOKING, 3, ROUND + 1);
-        assertThat(isVain()).isFalse();
+        assertThat(isLost()).isFalse();
         hear(2, ServerState.FOLLOWING, 1, ROUND);
 
-        assertThat(isVain()).isTrue();
+        assertThat(isLost()).isTrue();
     }
 
     @Test
@@ -77,20 +89,20 @@ final class LostQuorumDetectorTest {
         hear(1, ServerState.LOOKING, 1, ROUND);
         hear(2, ServerState.LOOKING, 2, ROUND);
 
-        assertThat(isVain(1L)).isFalse();
-        assertThat(isVain()).isTrue();
+        assertThat(isLost(1L)).isFalse();
+        assertThat(isLost()).isTrue();
     }
 
     @Test
-    void wordsOfAnEarlierRoundCountIfTheyCameWhileItWaited() {
+    void votesOfAnEarlierRoundCountIfTheyCameWhileItWaited() {
         hear(1, ServerState.FOLLOWING, 2, ROUND - 1);
         hear(2, ServerState.LEADING, 2, ROUND - 1);
         since = detector.heard();
-        assertThat(isVain()).isFalse();
+        assertThat(isLost()).isFalse();
 
         hear(1, ServerState.LOOKING, 1, 1);
         hear(2, ServerState.LOOKING, 2, 1);
-        assertThat(isVain()).isTrue();
+        assertThat(isLost()).isTrue();
     }
 
     @Test
@@ -98,18 +110,18 @@ final class LostQuorumDetectorTest {
         hear(1, ServerState.FOLLOWING, 3, ROUND + 1);
         hear(2, ServerState.LOOKING, 2, ROUND);
 
-        assertThat(isVain()).isFalse();
+        assertThat(isLost()).isFalse();
     }
 
     @Test
     void aMinorityOfFiveIsNotEnough() {
         hear(1, ServerState.LOOKING, 1, ROUND);
         hear(2, ServerState.LOOKING, 1, ROUND);
-        assertThat(detector.leavesNoQuorumFor(3, ROUND, since, Set.of(), voters(5)))
+        assertThat(detector.leavesNoQuorumFor(3, ROUND, since, Set.of(), connected, voters(5)))
                 .isFalse();
 
         hear(4, ServerState.LOOKING, 1, ROUND);
-        assertThat(detector.leavesNoQuorumFor(3, ROUND, since, Set.of(), voters(5)))
+        assertThat(detector.leavesNoQuorumFor(3, ROUND, since, Set.of(), connected, voters(5)))
                 .isTrue();
     }
 
@@ -118,6 +130,6 @@ final class LostQuorumDetectorTest {
         hear(1, ServerState.LOOKING, 1, ROUND);
         hear(9, ServerState.LOOKING, 1, ROUND);
 
-        assertThat(isVain()).isFalse();
+        assertThat(isLost()).isFalse();
     }
 }

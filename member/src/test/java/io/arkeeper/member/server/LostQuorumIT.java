@@ -74,6 +74,14 @@ final class LostQuorumIT {
         await().atMost(SOON).until(() -> server.peer().getPeerState() == ServerState.LOOKING);
     }
 
+    /** As in a rolling restart: 3 is down, and 2 has given up because the leader was slow to listen. */
+    @Test
+    void itDoesNotWaitForAServerThatIsDown() throws IOException {
+        say(second, new Vote(2, 0, ROUND + 1, 0), ServerState.LOOKING);
+
+        await().atMost(SOON).until(() -> server.peer().getPeerState() == ServerState.LOOKING);
+    }
+
     @Test
     void aFollowerThatLeftItCanElectItAgain() throws IOException {
         third = connected(3);

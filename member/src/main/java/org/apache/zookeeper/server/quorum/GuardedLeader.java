@@ -94,8 +94,9 @@ public final class GuardedLeader extends OrderedSyncLeader {
             coming = Set.copyOf(connectingFollowers);
         }
         long round = peer.getElectionAlg() instanceof FastLeaderElection election ? election.logicalclock.get() : 0;
+        Set<Long> connected = peer.getQuorumCnxManager().senderWorkerMap.keySet();
         boolean lost = peer.lostQuorum()
-                .leavesNoQuorumFor(peer.getMyId(), round, heardBefore, coming, peer.getQuorumVerifier());
+                .leavesNoQuorumFor(peer.getMyId(), round, heardBefore, coming, connected, peer.getQuorumVerifier());
         synchronized (lock) {
             if (lost && waiting != null && !givenUp) {
                 LOG.info("stops leading: no quorum can form in election round {}; electing again", round);

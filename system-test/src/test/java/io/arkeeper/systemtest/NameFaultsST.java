@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NameFaultsST {
 
     /** A member's JVM caches names for one second. */
-    private static final Duration JVM_REMEMBERS = Duration.ofSeconds(2);
+    static final Duration JVM_REMEMBERS = Duration.ofSeconds(2);
 
     @TempDir
     private Path root;

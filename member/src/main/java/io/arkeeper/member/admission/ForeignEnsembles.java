@@ -21,4 +21,7 @@ public interface ForeignEnsembles {
 
     /** Whether a member of another ensemble answers at the address of the expected member. */
     boolean isForeignAt(InetAddress address, MemberId expected);
+
+    /** Whether the expected member itself answers at the address, in plaintext. */
+    boolean answersAt(InetAddress address, MemberId expected);
 }

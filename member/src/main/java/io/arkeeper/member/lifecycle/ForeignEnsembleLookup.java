@@ -82,12 +82,19 @@ final class ForeignEnsembleLookup implements ForeignEnsembles {
         return otherMember.isPresent();
     }
 
+    @Override
+    public boolean answersAt(InetAddress address, MemberId expected) {
+        return questions.inPlaintextAt(address, expected).statement() instanceof Answered;
+    }
+
     private Optional<EnsembleId> own() {
         return status.get().ensemble();
     }
 
     private static boolean knows(PeerStatement peer, long version) {
-        return peer instanceof Answered spoke
-                && spoke.config().filter(config -> config.version() == version).isPresent();
+        return peer instanceof Answered answered
+                && answered.config()
+                        .filter(config -> config.version() == version)
+                        .isPresent();
     }
 }

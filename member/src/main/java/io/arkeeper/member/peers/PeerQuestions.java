@@ -87,20 +87,13 @@ public final class PeerQuestions implements AutoCloseable {
      * With TLS no member is asked: the connection's own certificate identifies it.
      */
     public PeerReport at(InetAddress address, MemberId expected) {
-        if (tls.isPresent()) {
-            return PeerReport.silent("its certificate identifies it");
-        }
+        return tls.isPresent() ? PeerReport.silent("its certificate identifies it") : inPlaintextAt(address, expected);
+    }
+
+    /** The same for a member that is reached without TLS, also if this one has a certificate. */
+    public PeerReport inPlaintextAt(InetAddress address, MemberId expected) {
         Future<PeerReport> question = executor.submit(() -> plainQuestion(expected, address));
-        try {
-            return question.get(BRIEFLY.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            return PeerReport.silent("no answer within %s".formatted(text(BRIEFLY)));
-        } catch (ExecutionException e) {
-            return PeerReport.silent(String.valueOf(e.getCause()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return PeerReport.silent("the question was interrupted");
-        }
+        return await(question, System.nanoTime() + BRIEFLY.toNanos(), BRIEFLY);
     }
 
     private SortedMap<MemberId, PeerReport> reports(Collection<MemberId> ids, Duration timeout) {

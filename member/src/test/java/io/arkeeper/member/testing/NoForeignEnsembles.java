@@ -24,6 +24,11 @@ public class NoForeignEnsembles implements ForeignEnsembles {
     }
 
     @Override
+    public boolean answersAt(InetAddress address, MemberId expected) {
+        return false;
+    }
+
+    @Override
     public boolean isForeignAt(InetAddress address, MemberId expected) {
         return false;
     }

@@ -6,6 +6,7 @@ import io.arkeeper.member.admission.BlockedAddresses;
 import io.arkeeper.member.admission.ConnectionFilter;
 import io.arkeeper.member.admission.FirstMessageParser;
 import io.arkeeper.member.admission.ForeignEnsembles;
+import io.arkeeper.member.admission.LeaderAddress;
 import io.arkeeper.member.admission.LostQuorumDetector;
 import io.arkeeper.member.admission.Notifications.Vote;
 import io.arkeeper.member.admission.PlaintextCheck;
@@ -49,6 +50,7 @@ import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
  *       a configuration moves the leader: in {@code Leader.getDesignatedLeader} its own, in {@code processReconfig} its
  *       leader's. After a pod has got another address they differ although nothing moved, and the leader never commits
  *       anything again (ZOOKEEPER-4708, not fixed in 3.9). Here the same name and ports mean the same member.
+ *   <li>A leader is followed while DNS still has its former address, see {@link LeaderAddress}.
  *   <li>Each port and each connection to another member uses TLS or plaintext as {@link QuorumSecurity} says at that
  *       moment. ZooKeeper has one setting for the life of the process.
  *   <li>The database writes nothing after a failed write, and is compared with the leader's.
@@ -269,7 +271,7 @@ public class GuardedPeer extends QuorumPeer {
 
     @Override
     protected Follower makeFollower(FileTxnSnapLog logFactory) throws IOException {
-        learnFromLeader();
+        LeaderAddress leaderAddress = learnFromLeader();
         GuardedPeer peer = this;
         ReadableRequests readable = new ReadableRequests();
         FollowerZooKeeperServer server = new FollowerZooKeeperServer(logFactory, this, getZkDb()) {
@@ -284,12 +286,17 @@ public class GuardedPeer extends QuorumPeer {
                 super.connectToLeader(address, hostname);
                 peer.requireSameEnsemble(sock, hostname);
             }
+
+            @Override
+            protected void sockConnect(Socket socket, InetSocketAddress leader, int timeout) throws IOException {
+                super.sockConnect(socket, leaderAddress.next(leader), timeout);
+            }
         };
     }
 
     @Override
     protected Observer makeObserver(FileTxnSnapLog logFactory) throws IOException {
-        learnFromLeader();
+        LeaderAddress leaderAddress = learnFromLeader();
         GuardedPeer peer = this;
         ReadableRequests readable = new ReadableRequests();
         ObserverZooKeeperServer server = new ObserverZooKeeperServer(logFactory, this, getZkDb()) {
@@ -307,14 +314,21 @@ public class GuardedPeer extends QuorumPeer {
 
             @Override
             protected void sockConnect(Socket socket, InetSocketAddress leader, int timeout) throws IOException {
-                super.sockConnect(socket, leader, Math.min(timeout, RetryingFollower.LONGEST_TRY_MS));
+                super.sockConnect(
+                        socket, leaderAddress.next(leader), Math.min(timeout, RetryingFollower.LONGEST_TRY_MS));
             }
         };
     }
 
-    private void learnFromLeader() {
-        learnsWithTls = security.speaksTlsTo(
-                new MemberId(Math.toIntExact(getCurrentVote().getId())));
+    /** Decides how and where this member connects to the elected leader. */
+    private LeaderAddress learnFromLeader() {
+        long sid = getCurrentVote().getId();
+        MemberId elected = new MemberId(Math.toIntExact(sid));
+        learnsWithTls = security.speaksTlsTo(elected);
+        Optional<InetAddress> votedFrom = Optional.ofNullable(
+                        getQuorumCnxManager().senderWorkerMap.get(sid))
+                .map(sender -> sender.sock.getInetAddress());
+        return new LeaderAddress(votedFrom, learnsWithTls, address -> foreign.answersAt(address, elected));
     }
 
     private boolean isConnectedWithLeader() {

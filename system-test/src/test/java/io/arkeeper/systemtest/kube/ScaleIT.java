@@ -109,14 +109,22 @@ final class ScaleIT {
             Arkeeper.print("exit code", new String[] {"scale", "5"}, up);
             Arkeeper.print("exit code", new String[] {"scale", "1"}, down);
 
-            assertThat(List.of(up.exitCode(), down.exitCode())).containsExactlyInAnyOrder(0, CHANGED_BY_ANOTHER);
-            Program.Ended winner = up.exitCode() == 0 ? up : down;
-            Program.Ended loser = up.exitCode() == 0 ? down : up;
-            assertThat(winner.output()).contains(up.exitCode() == 0 ? "5 of 5 voters serve" : "the only voter serves");
-            assertThat(loser.output()).contains("another command changed it in the meantime");
-            assertThat(voters(namespace)).isEqualTo(up.exitCode() == 0 ? 5 : 1);
+            int voters = voters(namespace);
+            assertThat(voters).isIn(1, 5);
+            assertReached(voters == 5 ? up : down, voters);
+            Program.Ended earlier = voters == 5 ? down : up;
+            if (earlier.exitCode() == CHANGED_BY_ANOTHER) {
+                assertThat(earlier.output()).contains("another command changed it in the meantime");
+            } else { // it was done before the later one changed the release
+                assertReached(earlier, voters == 5 ? 1 : 5);
+            }
             namespace.test(RELEASE);
         }
+    }
+
+    private static void assertReached(Program.Ended scale, int voters) {
+        assertThat(scale.exitCode()).as(scale.output()).isZero();
+        assertThat(scale.output()).contains(voters == 5 ? "5 of 5 voters serve" : "the only voter serves");
     }
 
     private static int ordinal(String pod) {

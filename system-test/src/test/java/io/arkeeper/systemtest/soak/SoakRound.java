@@ -76,7 +76,9 @@ final class SoakRound {
         for (String pod : members.keySet()) {
             violations.addAll(VolumeCheck.violations(pod, ensemble.pods().data(pod)));
         }
-        workload.remove(ensemble.clientsOf(ensemble.pod(0)));
+        if (violations.isEmpty()) { // a removal that fails must not hide them
+            workload.remove(ensemble.clientsOf(ensemble.pod(0)));
+        }
         return new Result(
                 injector.happened(),
                 injector.sizes(),

@@ -13,6 +13,7 @@ import io.arkeeper.member.backup.store.ObjectStore;
 import io.arkeeper.member.backup.store.S3Store;
 import io.arkeeper.member.config.S3Settings;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,7 +107,7 @@ public final class Archive {
     }
 
     public void add(Verification verification) throws IOException {
-        store.create(VERIFIED + verification.name(), new byte[0]);
+        store.create(VERIFIED + verification.name(), ByteBuffer.allocate(0));
     }
 
     /** Deletes what no moment from this time on needs, see {@link Retention}. A damaged snapshot replaces no older one. */

@@ -2,10 +2,10 @@ package io.arkeeper.member.backup.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.member.backup.store.DirectWrite;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -35,10 +35,11 @@ final class Envelope {
     private static final int LONGEST_BLOCK = BLOCK_BYTES + BLOCK_BYTES / 6 + 64; // Snappy's worst case, tag and length
     private static final int SAMPLE_DISTANCE = 16 * BLOCK_BYTES;
     private static final boolean HAS_SNAPPY = hasSnappy();
+    // Kept, because large arrays cause garbage collections. One for each thread, so that no upload waits for another.
+    private static final ThreadLocal<ByteBuffer> SEALED = ThreadLocal.withInitial(() -> ByteBuffer.allocate(0));
 
     private final Keys keys;
     private final SecureRandom random = new SecureRandom();
-    private ByteBuffer out = ByteBuffer.allocate(0); // kept, because large arrays cause garbage collections
 
     Envelope(Keys keys) {
         this.keys = keys;
@@ -53,33 +54,45 @@ final class Envelope {
         }
     }
 
-    synchronized byte[] seal(String name, byte[] content, int length) throws IOException {
+    /** The result is valid until this thread seals another file. */
+    ByteBuffer seal(String name, byte[] content, int length) throws IOException {
         Optional<byte[]> key = keys.current();
-        int most = HEADER_BYTES + (length / BLOCK_BYTES + 1) * LONGEST_BLOCK;
-        out = out.capacity() < most ? ByteBuffer.allocate(most) : out.clear();
-        byte[] salt = new byte[SALT_BYTES];
-        random.nextBytes(salt);
         boolean compressed = HAS_SNAPPY && shrinks(content, length);
-        int flags = (compressed ? COMPRESSED : 0) | (key.isPresent() ? ENCRYPTED : 0);
-        out.putInt(MAGIC)
-                .put(FORMAT)
-                .put((byte) flags)
-                .putInt(length)
-                .putLong(key.map(Keys::id).orElse(0L))
-                .put(salt);
-        BlockCipher cipher = new BlockCipher(Cipher.ENCRYPT_MODE, key, context(name, bytes()));
+        byte[] header = header(length, compressed, key);
+        BlockCipher cipher = new BlockCipher(Cipher.ENCRYPT_MODE, key, context(name, header));
+        ByteBuffer out = bufferFor(length).put(header);
         byte[] block = new byte[LONGEST_BLOCK];
+        ByteBuffer encrypted = ByteBuffer.allocate(LONGEST_BLOCK); // the cipher is slower outside the heap
         for (int at = 0; at < length; at += BLOCK_BYTES) {
             int size = Math.min(BLOCK_BYTES, length - at);
             ByteBuffer packed = compressed
                     ? ByteBuffer.wrap(block, 0, Snappy.compress(content, at, size, block, 0))
                     : ByteBuffer.wrap(content, at, size);
-            int start = out.putInt(0).position();
-            cipher.next(packed, out);
-            out.putInt(start - Integer.BYTES, out.position() - start);
+            cipher.next(packed, encrypted.clear());
+            out.putInt(encrypted.position()).put(encrypted.flip());
         }
-        out.putInt(checksum(name, bytes(), out.position()));
-        return Arrays.copyOf(bytes(), out.position());
+        return out.putInt(checksum(name, out.slice(0, out.position()))).flip();
+    }
+
+    private byte[] header(int length, boolean compressed, Optional<byte[]> key) {
+        byte[] salt = new byte[SALT_BYTES];
+        random.nextBytes(salt);
+        return ByteBuffer.allocate(HEADER_BYTES)
+                .putInt(MAGIC)
+                .put(FORMAT)
+                .put((byte) ((compressed ? COMPRESSED : 0) | (key.isPresent() ? ENCRYPTED : 0)))
+                .putInt(length)
+                .putLong(key.map(Keys::id).orElse(0L))
+                .put(salt)
+                .array();
+    }
+
+    private static ByteBuffer bufferFor(int length) {
+        int most = HEADER_BYTES + (length / BLOCK_BYTES + 1) * LONGEST_BLOCK;
+        if (SEALED.get().capacity() < most) {
+            SEALED.set(DirectWrite.allocate(most + most / 2)); // only a garbage collection frees the former one
+        }
+        return SEALED.get().clear();
     }
 
     /** Whether a sample loses a tenth. Data that clients have compressed or encrypted do not. */
@@ -95,16 +108,11 @@ final class Envelope {
         return after < 0.9 * before;
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // allocated here
-    private byte[] bytes() {
-        return out.array();
-    }
-
     byte[] open(String name, byte[] sealed) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(sealed);
         int end = sealed.length - Integer.BYTES;
         if (end < HEADER_BYTES
-                || in.getInt(end) != checksum(name, sealed, end)
+                || in.getInt(end) != checksum(name, in.slice(0, end))
                 || in.getInt() != MAGIC
                 || in.get() != FORMAT) {
             throw new DamagedBackup("the checksum of %s does not match".formatted(name));
@@ -154,10 +162,10 @@ final class Envelope {
         return HexFormat.of().formatHex(sealed, 0, HEADER_BYTES) + name;
     }
 
-    private static int checksum(String name, byte[] bytes, int length) {
+    private static int checksum(String name, ByteBuffer bytes) {
         CRC32C sum = new CRC32C();
         sum.update(name.getBytes(UTF_8));
-        sum.update(bytes, 0, length);
+        sum.update(bytes);
         return (int) sum.getValue();
     }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.member.backup.program;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.member.backup.store.ObjectStore;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ record CarriedFolder(String path, Dialogue dialogue) implements ObjectStore {
     }
 
     @Override
-    public void create(String name, byte[] content) throws IOException {
+    public void create(String name, ByteBuffer content) throws IOException {
         throw new IOException(path + " is only read");
     }
 

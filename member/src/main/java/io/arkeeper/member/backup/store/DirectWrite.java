@@ -1,7 +1,6 @@
 package io.arkeeper.member.backup.store;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
@@ -12,32 +11,31 @@ import java.nio.file.StandardOpenOption;
  * Writes with {@code O_DIRECT}. Filling the page cache costs as much processor time as compression and encryption
  * together, and a backup is rarely read soon.
  */
-final class DirectWrite {
+public final class DirectWrite {
 
     private static final int ALIGNMENT = 64 << 10;
-    private static final int STEP = 256 << 10; // the transaction log may wait for the same disk
+    private static final int SHORTEST = 512 << 10; // less is not worth a second channel
 
     private DirectWrite() {}
+
+    /** A buffer of at least this size that a disk can read without a copy. */
+    public static ByteBuffer allocate(int bytes) {
+        return ByteBuffer.allocateDirect(bytes + 2 * ALIGNMENT).alignedSlice(ALIGNMENT);
+    }
 
     /**
      * Writes the beginning of the content into an existing file.
      *
+     * @param content from {@link #allocate}
      * @return how many bytes; 0 after any failure, so that an ordinary write succeeds or names the cause
      */
-    static int beginning(Path file, byte[] content) {
-        int length = content.length - content.length % ALIGNMENT;
-        if (length < 2 * STEP) { // not worth a second channel
+    static int beginning(Path file, ByteBuffer content) {
+        int length = content.remaining() - content.remaining() % ALIGNMENT;
+        if (length < SHORTEST || !content.isDirect()) {
             return 0;
         }
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, direct());
-                Arena arena = Arena.ofConfined()) {
-            ByteBuffer buffer = arena.allocate(STEP, ALIGNMENT).asByteBuffer();
-            for (int at = 0; at < length; ) {
-                at += channel.write(buffer.clear()
-                        .put(content, at, Math.min(STEP, length - at))
-                        .flip());
-            }
-            return length;
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, direct())) {
+            return channel.write(content.slice().limit(length));
         } catch (IOException | UnsupportedOperationException | ReflectiveOperationException e) {
             return 0;
         }

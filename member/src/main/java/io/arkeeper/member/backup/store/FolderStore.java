@@ -1,7 +1,7 @@
 package io.arkeeper.member.backup.store;
 
 import java.io.IOException;
-import java.nio.channels.Channels;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -29,7 +29,7 @@ public final class FolderStore implements ObjectStore {
     }
 
     @Override
-    public void create(String name, byte[] content) throws IOException {
+    public void create(String name, ByteBuffer content) throws IOException {
         Path file = root.resolve(name);
         Path unfinished = file.resolveSibling("." + UUID.randomUUID() + ".unfinished");
         try {
@@ -48,13 +48,15 @@ public final class FolderStore implements ObjectStore {
         }
     }
 
-    private static void write(Path file, byte[] content) throws IOException {
+    private static void write(Path file, ByteBuffer content) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")))) {
-            int written = DirectWrite.beginning(file, content);
-            Channels.newOutputStream(channel.position(written)).write(content, written, content.length - written);
+            ByteBuffer rest = content.slice().position(DirectWrite.beginning(file, content));
+            while (rest.hasRemaining()) {
+                channel.write(rest, rest.position());
+            }
             channel.force(true);
         }
     }

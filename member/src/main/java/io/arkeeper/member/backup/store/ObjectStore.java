@@ -1,14 +1,19 @@
 package io.arkeeper.member.backup.store;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
 /** Files by names with slashes. The message of each {@link IOException} is a sentence for people. */
 public interface ObjectStore {
 
-    /** Stores a file completely or not at all. A file that has this name already stays as it is. */
-    void create(String name, byte[] content) throws IOException;
+    /**
+     * Stores a file completely or not at all. A file that has this name already stays as it is.
+     *
+     * @param content its position stays, and the caller may fill it again after the call
+     */
+    void create(String name, ByteBuffer content) throws IOException;
 
     /** Empty where there is no such file. */
     Optional<byte[]> read(String name) throws IOException;

@@ -4,6 +4,7 @@ import io.arkeeper.core.backup.BackupTarget;
 import io.arkeeper.member.config.S3Settings;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -36,7 +37,13 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
-    public void create(String name, byte[] content) throws IOException {
+    public void create(String name, ByteBuffer content) throws IOException {
+        byte[] copy = new byte[content.remaining()];
+        content.slice().get(copy);
+        create(name, copy);
+    }
+
+    private void create(String name, byte[] content) throws IOException {
         Map<String, String> headers = new TreeMap<>();
         headers.put("content-type", "application/octet-stream");
         // buckets with Object Lock require it

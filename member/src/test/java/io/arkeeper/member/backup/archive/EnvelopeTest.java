@@ -3,6 +3,7 @@ package io.arkeeper.member.backup.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,7 +30,9 @@ final class EnvelopeTest {
         new Random(1).nextBytes(content);
         Arrays.fill(content, randomBytes, content.length, (byte) 0);
 
-        byte[] sealed = envelope.seal("name", content, content.length);
+        ByteBuffer file = envelope.seal("name", content, content.length);
+        byte[] sealed = new byte[file.remaining()];
+        file.get(sealed);
 
         assertThat(sealed[FLAGS_AT]).isEqualTo(flags);
         assertThat(envelope.open("name", sealed)).isEqualTo(content);

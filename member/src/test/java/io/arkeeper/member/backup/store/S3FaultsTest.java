@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Servers that fail, and what the operator reads then. */
 final class S3FaultsTest {
     private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    private static final byte[] CONTENT = {1};
+    private static final ByteBuffer CONTENT = ByteBuffer.wrap(new byte[] {1});
 
     @TempDir
     private Path root;
@@ -110,7 +111,7 @@ final class S3FaultsTest {
     void halfAResponseIsNoFile() throws IOException {
         ObjectStore store = store(exchange -> {
             exchange.sendResponseHeaders(200, 10);
-            exchange.getResponseBody().write(CONTENT);
+            exchange.getResponseBody().write(1);
             exchange.getResponseBody().flush();
             throw new IOException("closes the connection");
         });

@@ -12,6 +12,7 @@ import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.S3Server;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,11 +40,11 @@ final class StoresIT {
     void aFolderThatIsFullOrNone_saysSo_andKeepsNoHalfFile() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "1m")) {
             FolderStore store = new FolderStore(disk.root());
-            store.create("a", FIRST);
-            assertThatThrownBy(() -> store.create("b", new byte[2 << 20]))
+            store.create("a", buffer(FIRST));
+            assertThatThrownBy(() -> store.create("b", buffer(new byte[2 << 20])))
                     .hasMessageEndingWith(
                             "(No space left on device); enlarge its volume, or lower backup.retentionDays");
-            assertThatThrownBy(() -> store.create("a/b", FIRST))
+            assertThatThrownBy(() -> store.create("a/b", buffer(FIRST)))
                     .hasMessageContaining("(Not a directory); check that its volume is mounted");
             assertThat(store.list("")).containsExactly("a");
         }
@@ -53,7 +54,7 @@ final class StoresIT {
     void wholeBlocksAreWrittenDirectly() throws IOException {
         assumeThat(Files.getFileStore(root).type()).isIn("ext4", "xfs");
 
-        assertThat(DirectWrite.beginning(Files.createFile(root.resolve("a")), new byte[(1 << 20) + 1]))
+        assertThat(DirectWrite.beginning(Files.createFile(root.resolve("a")), buffer(new byte[(1 << 20) + 1])))
                 .isEqualTo(1 << 20);
     }
 
@@ -73,7 +74,7 @@ final class StoresIT {
             List<String> names =
                     IntStream.range(1000, 2005).mapToObj(Integer::toString).toList();
             for (String name : names) {
-                store.create("many/" + name, FIRST);
+                store.create("many/" + name, buffer(FIRST));
             }
             assertThat(store.list("many/")).isEqualTo(names);
         }
@@ -81,6 +82,9 @@ final class StoresIT {
 
     private void assertS3(S3Server server) throws IOException {
         assertContract(store(server.endpoint(), "backups", "\uFEFF" + S3Server.SECRET_KEY + "\r\n"));
+        assertThatThrownBy(() -> store(server.endpoint(), "backups", "wrong").create("a", buffer(new byte[4 << 20])))
+                .as("the server answers before it has the whole request")
+                .hasMessageContaining("403 SignatureDoesNotMatch; correct the credentials");
         assertThatThrownBy(() -> store(server.endpoint(), "backups", "wrong").list(""))
                 .hasMessageContaining("403 SignatureDoesNotMatch; correct the credentials");
         assertThatThrownBy(() ->
@@ -97,14 +101,19 @@ final class StoresIT {
                 Duration.ofMinutes(1));
     }
 
+    private static ByteBuffer buffer(byte[] content) {
+        return DirectWrite.allocate(content.length).put(content).flip();
+    }
+
     private static void assertContract(ObjectStore store) throws IOException {
         byte[] large = new byte[5_000_001];
         new Random(1).nextBytes(large);
         assertThat(store.list("v1/")).isEmpty();
-        store.create("v1/b/large", large);
-        store.create("v1/empty", new byte[0]);
-        store.create("v1/a", FIRST);
-        store.create("v1/a", new byte[] {4});
+        store.create("v1/b/large", buffer(large));
+        store.create("v1/b/large", buffer(new byte[large.length]));
+        store.create("v1/empty", buffer(new byte[0]));
+        store.create("v1/a", buffer(FIRST));
+        store.create("v1/a", buffer(new byte[] {4}));
 
         assertThat(store.list("v1/")).containsExactly("a", "b", "empty");
         assertThat(store.read("v1/a").orElseThrow()).as("not overwritten").isEqualTo(FIRST);

@@ -9,8 +9,11 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -23,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -34,6 +38,7 @@ import javax.net.ssl.TrustManagerFactory;
 final class S3Client {
 
     private static final int ATTEMPTS = 3;
+    private static final int SLICE_BYTES = 256 << 10;
     private static final Duration BACK_OFF = Duration.ofMillis(100);
     private static final Duration TO_CONNECT = Duration.ofSeconds(5);
 
@@ -112,12 +117,28 @@ final class S3Client {
         if (!secret.getOrDefault("AWS_SESSION_TOKEN", "").isEmpty()) {
             headers.put("x-amz-security-token", entry(secret, "AWS_SESSION_TOKEN"));
         }
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri).method(method, publisher(body));
         new S3Signature(entry(secret, "AWS_ACCESS_KEY_ID"), entry(secret, "AWS_SECRET_ACCESS_KEY"), settings.region())
                 .headers(method, uri, headers, body, Instant.now())
                 .forEach(request::header);
         return request.build();
+    }
+
+    /** {@code ofByteArray} copies the body into buffers of 16 KiB, and sends each with a system call of its own. */
+    private static BodyPublisher publisher(byte[] body) {
+        if (body.length <= SLICE_BYTES) {
+            return BodyPublishers.ofByteArray(body);
+        }
+        return BodyPublishers.fromPublisher(
+                subscriber -> {
+                    try (var slices = new SubmissionPublisher<ByteBuffer>(Runnable::run, Integer.MAX_VALUE)) {
+                        slices.subscribe(subscriber);
+                        for (int at = 0; at < body.length; at += SLICE_BYTES) {
+                            slices.submit(ByteBuffer.wrap(body, at, Math.min(SLICE_BYTES, body.length - at)));
+                        }
+                    }
+                },
+                body.length);
     }
 
     private static String entry(Map<String, String> secret, String key) throws IOException {

@@ -20,6 +20,7 @@ import org.w3c.dom.Document;
 public final class S3Store implements ObjectStore {
 
     private static final byte[] NO_BODY = {};
+    private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int EXISTS = 412;
     private static final int NOT_IMPLEMENTED = 501;
@@ -28,6 +29,8 @@ public final class S3Store implements ObjectStore {
     private final String address;
     private final S3Client client;
     private volatile boolean hasConditionalWrites = true;
+    // Only buckets with Object Lock need it. It takes twice as long as the SHA-256 that protects every request.
+    private volatile boolean sendsMd5;
 
     /** @param timeout for each request */
     public S3Store(BackupTarget.Bucket bucket, S3Settings settings, Duration timeout) {
@@ -38,16 +41,23 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public void create(String name, ByteBuffer content) throws IOException {
-        byte[] copy = new byte[content.remaining()];
+        byte[] copy = new byte[content.remaining()]; // the client may still send after a timeout or an early response
         content.slice().get(copy);
-        create(name, copy);
+        try {
+            put(name, copy);
+        } catch (IOException e) {
+            sendsMd5 = true; // a server that refuses a large request may close the connection before its reason arrives
+            throw e;
+        }
     }
 
-    private void create(String name, byte[] content) throws IOException {
+    private void put(String name, byte[] content) throws IOException {
         Map<String, String> headers = new TreeMap<>();
         headers.put("content-type", "application/octet-stream");
-        // buckets with Object Lock require it
-        headers.put("content-md5", Base64.getEncoder().encodeToString(Hashes.digest("MD5", content)));
+        boolean withMd5 = sendsMd5;
+        if (withMd5) {
+            headers.put("content-md5", Base64.getEncoder().encodeToString(Hashes.digest("MD5", content)));
+        }
         boolean conditional = hasConditionalWrites;
         if (conditional) {
             headers.put("if-none-match", "*");
@@ -57,9 +67,12 @@ public final class S3Store implements ObjectStore {
         S3Response response = client.send("PUT", uri(name), headers, content);
         if (conditional
                 && (response.status() == NOT_IMPLEMENTED
-                        || (response.status() == 400 && response.code().equals("NotImplemented")))) {
+                        || (response.status() == BAD_REQUEST && response.code().equals("NotImplemented")))) {
             hasConditionalWrites = false;
-            create(name, content);
+            put(name, content);
+        } else if (!withMd5 && response.status() == BAD_REQUEST) {
+            sendsMd5 = true;
+            put(name, content);
         } else if (response.status() != EXISTS) {
             response.requireSuccess(bucket, "s3:PutObject");
         }

@@ -20,8 +20,10 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class S3FaultsTest {
     private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final ByteBuffer CONTENT = ByteBuffer.wrap(new byte[] {1});
+    private static final String CONTENT_MD5 = "VaVACK0bpYmqIQ0mKcHfQQ==";
 
     @TempDir
     private Path root;
@@ -88,6 +91,7 @@ final class S3FaultsTest {
             507 | XMinioStorageFull    | 1 | it is full
             403 | RequestTimeTooSkewed | 1 | set the clocks
             307 | TemporaryRedirect    | 1 | set backup.s3.region
+            400 | InvalidRequest       | 2 | check backup.s3.endpoint and the server
             500 | InternalError        | 3 | check backup.s3.endpoint and the server
             """)
     void anErrorHasItsAdvice(int status, String code, int attempts, String advice) throws IOException {
@@ -120,14 +124,45 @@ final class S3FaultsTest {
 
     @Test
     void aWriteWhoseResponseWasLost_isRepeated() throws IOException {
+        byte[] large = new byte[1_000_001];
+        new Random(1).nextBytes(large);
+        List<byte[]> bodies = new CopyOnWriteArrayList<>();
         store(exchange -> {
+                    bodies.add(exchange.getRequestBody().readAllBytes());
                     if (requests.size() == 1) {
                         throw new IOException("closes the connection");
                     }
                     answer(exchange, 412, "PreconditionFailed");
                 })
-                .create("a", CONTENT);
+                .create("a", ByteBuffer.wrap(large));
         assertThat(requests).containsExactly("PUT", "PUT");
+        assertThat(bodies).allMatch(body -> Arrays.equals(body, large));
+    }
+
+    @Test
+    void aBucketWithObjectLock_getsTheMd5FromItsFirstRefusalOn() throws IOException {
+        ObjectStore store = store(exchange -> answer(exchange, hasMd5(exchange) ? 200 : 400, "InvalidRequest"));
+        store.create("a", CONTENT);
+        store.create("b", CONTENT);
+        assertThat(requests).containsExactly("PUT", "PUT", "PUT");
+    }
+
+    @Test
+    void aBucketWithObjectLock_getsTheMd5EvenIfItsRefusalWasLost() throws IOException {
+        ObjectStore store = store(exchange -> {
+            if (!hasMd5(exchange)) {
+                throw new IOException("closes the connection");
+            }
+            answer(exchange, 200, "");
+        });
+        assertThatThrownBy(() -> store.create("a", CONTENT)).hasMessageContaining("was lost during a request");
+        requests.clear();
+        store.create("a", CONTENT);
+        assertThat(requests).containsExactly("PUT");
+    }
+
+    private static boolean hasMd5(HttpExchange exchange) {
+        return CONTENT_MD5.equals(exchange.getRequestHeaders().getFirst("Content-MD5"));
     }
 
     @Test

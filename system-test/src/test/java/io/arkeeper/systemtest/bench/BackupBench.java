@@ -11,41 +11,35 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooKeeper;
 
 /** What the backup costs writes, how soon it has them, and what a restore takes. */
-public record BackupBench(Path home, Path work, int turns) {
-    private static final int SUBNET = 215; // and the next one
-    private static final String TARGET = "ARKEEPER_BACKUP_TARGET";
-    private static final String KEYS = "ARKEEPER_BACKUP_KEYS";
-    private static final Duration WARM_UP = Duration.ofSeconds(20);
-    private static final Duration TURN = Duration.ofSeconds(1);
-    // A turn then begins with as much to archive as it leaves.
-    private static final Duration LEAD_IN = Duration.ofMillis(300);
+public record BackupBench(Path home, Path work) {
     private static final Duration PERIOD = Duration.ofSeconds(2); // of the archive
 
-    /** Arguments: the member's distribution, an empty directory, the report's file, turns, and the most znodes. */
+    /**
+     * Arguments: the member's distribution, empty directories on a disk and in memory, the report's file, runs, and the
+     * most znodes.
+     */
     public static void main(String[] arguments) throws Exception {
-        BackupBench bench =
-                new BackupBench(Path.of(arguments[0]), Path.of(arguments[1]), Integer.parseInt(arguments[3]));
-        int znodes = Integer.parseInt(arguments[4]);
+        BackupBench bench = new BackupBench(Path.of(arguments[0]), Path.of(arguments[1]));
+        BackupCost cost = new BackupCost(
+                bench.home(),
+                bench.work().resolve("cost"),
+                Path.of(arguments[2]),
+                bench.key().getParent());
+        int znodes = Integer.parseInt(arguments[5]);
         Files.writeString(bench.key(), "k".repeat(32));
         Files.writeString(
-                Path.of(arguments[2]),
-                """
-                Three members write an encrypted backup to a folder on the disk of all their logs. Writes of 1 KiB
-                saturate the processors: medians of %d turns of 1 s, beside three members without a backup. %s.
-                Ratios are taken in each turn, with the 95 %% confidence interval of their median. S3 is not measured: it
-                adds TLS and two checksums. Restored znodes have 1 KiB of random bytes.
+                Path.of(arguments[3]),
+                cost.measure(Integer.parseInt(arguments[4])) + """
+
+                With a folder and one client. Restored znodes have 1 KiB of random bytes.
 
                 | | |
                 |---|---|
-                """.formatted(bench.turns(), Requests.Round.KEY)
-                        + bench.writes()
+                """
                         + bench.lag()
                         + bench.restore(znodes / 10)
                         + bench.restore(znodes));
@@ -60,52 +54,6 @@ public record BackupBench(Path home, Path work, int turns) {
         String row = "| " + what + " | " + String.format(Locale.ROOT, format, figures) + " |\n";
         System.out.print(row);
         return row;
-    }
-
-    private Ensemble start(int number, Map<String, String> environment) throws IOException {
-        return new Ensemble(
-                LoadReport.Contender.ARKEEPER,
-                new Ensemble.Setup(home, work, "512m", false, List.of(), environment),
-                work.resolve("ensemble" + number),
-                SUBNET + number);
-    }
-
-    private String writes() throws Exception {
-        String keys = key().getParent().toString();
-        try (Ensemble off = start(0, Map.of());
-                Ensemble on = start(1, Map.of(TARGET, "file://" + work.resolve("backup"), KEYS, keys))) {
-            off.send(Workload.TEXT_WRITES, WARM_UP);
-            on.send(Workload.TEXT_WRITES, WARM_UP);
-            return compare("JSON", Workload.TEXT_WRITES, off, on) + compare("random bytes", Workload.WRITES, off, on);
-        }
-    }
-
-    private String compare(String data, Workload workload, Ensemble off, Ensemble on) throws Exception {
-        Map<Ensemble, List<Requests.Round>> rounds = Turns.take(turns, List.of(off, on), each -> each, each -> {
-            each.send(workload, LEAD_IN);
-            return each.send(workload, TURN);
-        });
-        return row(
-                "writes of %s a second, without and with the backup".formatted(data),
-                "%s and %s: %s times the writes, %s times the p99",
-                Requests.Round.cell(rounds.get(off)),
-                Requests.Round.cell(rounds.get(on)),
-                ratio(rounds.get(on), rounds.get(off), Requests.Round::perSecond),
-                ratio(rounds.get(on), rounds.get(off), Requests.Round::p99));
-    }
-
-    /** The median of the turns' ratios, and its 95 % confidence interval: the square root of their number to each side. */
-    private String ratio(List<Requests.Round> on, List<Requests.Round> off, ToDoubleFunction<Requests.Round> figure) {
-        Figures ratios = Figures.of(
-                IntStream.range(0, turns).boxed().toList(),
-                turn -> figure.applyAsDouble(on.get(turn)) / figure.applyAsDouble(off.get(turn)));
-        int outside = (int) Math.max(0, turns / 2.0 - Math.sqrt(turns));
-        return String.format(
-                Locale.ROOT,
-                "%.3f [%.2f, %.2f]",
-                ratios.median(),
-                ratios.sorted().get(outside),
-                ratios.sorted().get(turns - 1 - outside));
     }
 
     private LocalShell shell() throws IOException {

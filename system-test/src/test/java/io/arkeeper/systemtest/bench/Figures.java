@@ -14,6 +14,16 @@ record Figures(List<Double> sorted) {
         return sorted.get(sorted.size() / 2);
     }
 
+    double mean() {
+        return sorted.stream().mapToDouble(each -> each).average().orElseThrow();
+    }
+
+    /** Of the mean; not a number for a single result. */
+    double standardError() {
+        double mean = mean();
+        return Math.sqrt(of(sorted, each -> Math.pow(each - mean, 2)).mean() / (sorted.size() - 1));
+    }
+
     double worst() {
         return sorted.getLast();
     }

@@ -10,14 +10,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.commons.io.FileUtils;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Measures writes with a backup beside writes without one. Two equal ensembles can differ by as much as the backup costs,
@@ -30,9 +32,9 @@ import org.apache.commons.io.FileUtils;
 record BackupCost(Path home, Path disk, Path memory, Path keys) {
     private static final int SUBNET = 215; // and the next three
     private static final int SESSIONS = 21; // as many at each member, whichever leads
-    private static final int TURNS = 16;
+    private static final int TURNS = 30;
     private static final Duration TURN = Duration.ofSeconds(2);
-    private static final Duration WARM_UP = Duration.ofSeconds(20); // for each kind of data
+    private static final int WARM_UP_TURNS = 14; // for each kind of data
     // A turn then begins with as much to archive as it leaves.
     private static final Duration LEAD_IN = Duration.ofMillis(300);
     private static final Map<String, Workload> DATA = new TreeMap<>(Map.of(
@@ -43,6 +45,19 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
         Turn turn(Workload workload) throws Exception {
             ensemble.send(workload, LEAD_IN);
             return new Turn(ensemble.send(workload, TURN), archive.isPresent() ? lag(archive.get()) : 0);
+        }
+
+        /**
+         * Sessions come and go, as in any ensemble. Otherwise the session of the next snapshot is the first that the
+         * compiled code meets, and only members with a backup compile it all again.
+         */
+        void warmUp(Workload workload) throws Exception {
+            for (int member = 0; member < Ensemble.SERVERS; member++) {
+                try (ZooKeeper client = ensemble.connect(IntStream.of(member))) {
+                    client.multi(List.of(Op.check("/", -1)));
+                }
+            }
+            ensemble.send(workload, TURN);
         }
 
         /** A backup that falls behind would look cheap. */
@@ -57,36 +72,36 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
 
     String measure(int runs) throws Exception {
         BackupCostReport report = new BackupCostReport();
-        List<Target> order = Arrays.asList(Target.values());
         Random random = new Random(1);
         for (int run = 0; run < runs; run++) {
-            Collections.shuffle(order, random);
-            run(order, report);
+            run(random, report);
             System.out.printf("after run %d:%n%s", run + 1, report.table());
         }
         return """
                 Writes of 1 KiB saturate the processors, which three members share with the clients and the target. The
                 backup is encrypted. Each of %d runs starts an ensemble for each target and one without a backup, warms them
-                up, and gives each %d turns of %d s. Ratios are means of the runs, with their standard error. The lag is the
-                worst at the end of a turn. The S3 endpoint discards the files. No verification runs meanwhile.
+                up, and gives each %d turns of %d s. A run compares the mean of the writes and the median of the p99. Ratios
+                are means of the runs, with their standard error. The lag is the
+                worst at the end of a turn. The S3 endpoint discards the files. The daily verification is off.
 
                 """.formatted(runs, TURNS, TURN.toSeconds()) + report.table();
     }
 
-    private void run(List<Target> order, BackupCostReport report) throws Exception {
+    private void run(Random random, BackupCostReport report) throws Exception {
         List<Candidate> all = new ArrayList<>();
         try (DiscardingBucket bucket = new DiscardingBucket(disk.resolve("s3"))) {
-            for (Target target : order) {
+            for (Target target : shuffled(List.of(Target.values()), random)) {
                 all.add(start(target, bucket));
             }
-            for (Workload workload : DATA.values()) {
-                for (Candidate each : all) {
-                    each.ensemble().send(workload, WARM_UP);
+            for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
+                for (Workload workload : DATA.values()) {
+                    for (Candidate each : all) {
+                        each.warmUp(workload);
+                    }
                 }
             }
             for (var data : DATA.entrySet()) {
-                report.add(
-                        data.getKey(), Turns.take(TURNS, all, Candidate::target, each -> each.turn(data.getValue())));
+                report.add(data.getKey(), turns(all, data.getValue(), random));
             }
         } finally {
             for (Candidate each : all) {
@@ -95,6 +110,18 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
             FileUtils.deleteDirectory(disk.toFile());
             FileUtils.cleanDirectory(memory.toFile());
         }
+    }
+
+    /** In random order, because a fixed one can keep step with a periodic job of the machine. */
+    private static Map<Target, List<Turn>> turns(List<Candidate> all, Workload workload, Random random)
+            throws Exception {
+        return Turns.take(TURNS, _ -> shuffled(all, random), Candidate::target, each -> each.turn(workload));
+    }
+
+    private static <T> List<T> shuffled(List<T> all, Random random) {
+        List<T> order = new ArrayList<>(all);
+        Collections.shuffle(order, random);
+        return order;
     }
 
     private Candidate start(Target target, DiscardingBucket bucket) throws IOException {
@@ -106,6 +133,7 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
                     case S3 -> bucket.environment();
                 });
         environment.put("ARKEEPER_BACKUP_KEYS", keys.toString());
+        environment.put("ARKEEPER_BACKUP_VERIFY_HOURS", "0"); // once a day, but it would fall into every run
         BackupSettings settings = BackupSettings.read(environment);
         return new Candidate(
                 target,

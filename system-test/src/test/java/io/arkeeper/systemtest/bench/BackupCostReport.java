@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
-/** The table of {@link BackupCost}. It takes means, because a median would hide a backup that stalls some turns. */
+/** The table of {@link BackupCost}. */
 final class BackupCostReport {
 
     enum Target {
@@ -42,15 +42,15 @@ final class BackupCostReport {
                     "| %s | %s | %.0f a second | %.0f ms | |%n",
                     data,
                     Target.NONE.label,
-                    mean(turns(runs, Target.NONE), Round::perSecond),
-                    mean(turns(runs, Target.NONE), Round::p99)));
+                    writes(turns(runs, Target.NONE)),
+                    p99(turns(runs, Target.NONE))));
             for (Target target : EnumSet.complementOf(EnumSet.of(Target.NONE))) {
                 table.append(String.format(
                         Locale.ROOT,
                         "| | %s | %s | %s | %.1f s |%n",
                         target.label,
-                        ratio(runs, target, Round::perSecond),
-                        ratio(runs, target, Round::p99),
+                        ratio(runs, target, BackupCostReport::writes),
+                        ratio(runs, target, BackupCostReport::p99),
                         Figures.of(turns(runs, target), Turn::lag).worst()));
             }
         });
@@ -61,12 +61,20 @@ final class BackupCostReport {
         return runs.stream().flatMap(run -> run.get(target).stream()).toList();
     }
 
-    private static String ratio(List<Map<Target, List<Turn>>> runs, Target target, ToDoubleFunction<Round> figure) {
-        Figures ratios = Figures.of(runs, run -> mean(run.get(target), figure) / mean(run.get(Target.NONE), figure));
+    private static String ratio(
+            List<Map<Target, List<Turn>>> runs, Target target, ToDoubleFunction<List<Turn>> figure) {
+        Figures ratios = Figures.of(
+                runs, run -> figure.applyAsDouble(run.get(target)) / figure.applyAsDouble(run.get(Target.NONE)));
         return String.format(Locale.ROOT, "%.3f ± %.3f", ratios.mean(), ratios.standardError());
     }
 
-    private static double mean(List<Turn> turns, ToDoubleFunction<Round> figure) {
-        return Figures.of(turns, turn -> figure.applyAsDouble(turn.round())).mean();
+    /** The mean, because a median would hide a backup that stalls some turns. */
+    private static double writes(List<Turn> turns) {
+        return Figures.of(turns, turn -> turn.round().perSecond()).mean();
+    }
+
+    /** The median, because one stall sets the p99 of its turn, but hardly moves that of all requests. */
+    private static double p99(List<Turn> turns) {
+        return Figures.of(turns, turn -> turn.round().p99()).median();
     }
 }

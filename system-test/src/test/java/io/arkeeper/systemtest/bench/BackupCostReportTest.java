@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 final class BackupCostReportTest {
 
     @Test
-    void ratiosAreTakenWithinEachRun_andOneStalledTurnCounts() {
+    void ratiosAreTakenWithinEachRun_andOneStalledTurnCountsForTheWrites() {
         BackupCostReport report = new BackupCostReport();
         report.add("JSON", run(turn(100, 10, 0), turn(40, 40, 3)));
         report.add("JSON", run(turn(300, 20, 0), turn(300, 20, 1)));
 
         assertThat(report.table().lines())
                 .contains(
-                        "| JSON | none | 200 a second | 15 ms | |",
+                        "| JSON | none | 200 a second | 20 ms | |",
                         "| | folder on the disk of the logs | 1.000 ± 0.000 | 1.000 ± 0.000 | 0.0 s |",
-                        "| | S3 with TLS | 0.900 ± 0.100 | 1.500 ± 0.500 | 3.0 s |");
+                        "| | S3 with TLS | 0.900 ± 0.100 | 1.000 ± 0.000 | 3.0 s |");
     }
 
     private static Map<Target, List<Turn>> run(Turn usual, Turn lastOfS3) {

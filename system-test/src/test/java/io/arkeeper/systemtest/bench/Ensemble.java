@@ -42,7 +42,7 @@ final class Ensemble implements AutoCloseable {
         }
     }
 
-    private static final int SERVERS = 3;
+    static final int SERVERS = 3;
 
     private final Contender contender;
     private final Setup setup;
@@ -99,7 +99,7 @@ final class Ensemble implements AutoCloseable {
         return connect(IntStream.range(0, SERVERS));
     }
 
-    private ZooKeeper connect(IntStream ordinals) throws IOException, InterruptedException {
+    ZooKeeper connect(IntStream ordinals) throws IOException, InterruptedException {
         int port = setup.tls() ? Members.SECURE_CLIENTS : Members.CLIENTS;
         return Members.connect(
                 ordinals.mapToObj(ordinal -> Commands.address(subnet, ordinal) + ":" + port)

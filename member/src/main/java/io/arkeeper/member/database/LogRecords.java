@@ -15,41 +15,63 @@ public final class LogRecords {
     private static final int ZXID_AT = PREFIX_BYTES + Long.BYTES + Integer.BYTES; // behind session and cxid
     private static final int SHORTEST = 32; // a TxnHeader
     private static final int RECORD_END = 0x42;
+    private static final int READ_BYTES = 128 << 10; // stays in the processor's cache
 
     private final InputStream in;
     private final Adler32 sum = new Adler32();
-    private byte[] bytes = new byte[1 << 12];
+    private ByteBuffer buffer;
+    private int start; // of the present record
     private int size;
 
-    /** @param in knows how many bytes are available */
-    public LogRecords(InputStream in) {
+    /** @param in knows how many bytes are available; it is read ahead */
+    LogRecords(InputStream in) {
         this.in = in;
+        this.buffer = ByteBuffer.allocate(READ_BYTES).limit(0);
+    }
+
+    public LogRecords(byte[] records) {
+        this.in = InputStream.nullInputStream();
+        this.buffer = ByteBuffer.wrap(records);
     }
 
     /** Whether another complete and intact record was read. */
     public boolean next() throws IOException {
-        if (in.readNBytes(bytes, 0, PREFIX_BYTES) < PREFIX_BYTES) {
+        start += size;
+        size = 0;
+        if (!has(PREFIX_BYTES)) {
             return false;
         }
-        int length = ByteBuffer.wrap(bytes).getInt(Long.BYTES);
-        if (length < SHORTEST || (length > bytes.length && length > in.available())) {
+        int length = buffer.getInt(start + Long.BYTES);
+        if (length < SHORTEST
+                || !has(PREFIX_BYTES + (long) length + 1)
+                || buffer.get(start + PREFIX_BYTES + length) != RECORD_END) {
             return false;
         }
         size = PREFIX_BYTES + length + 1;
-        if (size > bytes.length) {
-            bytes = Arrays.copyOf(bytes, size);
+        sum.reset();
+        sum.update(buffer.array(), start + PREFIX_BYTES, length);
+        return sum.getValue() == buffer.getLong(start);
+    }
+
+    /** Whether the buffer has this many bytes of the present record, if necessary after it was filled again. */
+    private boolean has(long bytes) throws IOException {
+        int present = buffer.limit() - start;
+        if (bytes <= present) {
+            return true;
         }
-        if (in.readNBytes(bytes, PREFIX_BYTES, length + 1) <= length || bytes[size - 1] != RECORD_END) {
+        if (bytes - present > in.available()) {
             return false;
         }
-        sum.reset();
-        sum.update(bytes, PREFIX_BYTES, length);
-        return sum.getValue() == ByteBuffer.wrap(bytes).getLong(0);
+        byte[] next = bytes > buffer.capacity() ? new byte[Math.toIntExact(bytes)] : buffer.array();
+        System.arraycopy(buffer.array(), start, next, 0, present);
+        buffer = ByteBuffer.wrap(next, 0, present + in.readNBytes(next, present, next.length - present));
+        start = 0;
+        return bytes <= buffer.limit();
     }
 
     public Position position() {
-        ByteBuffer record = ByteBuffer.wrap(bytes);
-        return new Position(record.getLong(ZXID_AT), Instant.ofEpochMilli(record.getLong(ZXID_AT + Long.BYTES)));
+        return new Position(
+                buffer.getLong(start + ZXID_AT), Instant.ofEpochMilli(buffer.getLong(start + ZXID_AT + Long.BYTES)));
     }
 
     int size() {
@@ -57,10 +79,10 @@ public final class LogRecords {
     }
 
     void copyTo(ByteSink out) {
-        out.write(bytes, 0, size);
+        out.write(buffer.array(), start, size);
     }
 
     byte[] transaction() {
-        return Arrays.copyOfRange(bytes, PREFIX_BYTES, size - 1);
+        return Arrays.copyOfRange(buffer.array(), start + PREFIX_BYTES, start + size - 1);
     }
 }

@@ -2,7 +2,6 @@ package io.arkeeper.member.database;
 
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -101,10 +100,8 @@ public record LogTail(Path snapshots, Path logs) {
     }
 
     private InputStream open(long file, long offset) throws IOException {
-        return new BufferedInputStream(
-                Channels.newInputStream(
-                        FileChannel.open(logs.resolve(Util.makeLogName(file))).position(offset)),
-                1 << 16);
+        return Channels.newInputStream(
+                FileChannel.open(logs.resolve(Util.makeLogName(file))).position(offset));
     }
 
     private static NavigableSet<Long> zxids(Path directory, String prefix) throws IOException {

@@ -10,7 +10,6 @@ import io.arkeeper.core.backup.Timeline;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.database.LogRecords;
 import io.arkeeper.member.database.ReplayedTree;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Iterator;
@@ -82,7 +81,7 @@ public final class Replay {
 
     /** Whether the moment includes the whole piece. */
     private boolean apply(LogPiece piece, byte[] content) throws IOException {
-        for (LogRecords records = new LogRecords(new ByteArrayInputStream(content)); records.next(); ) {
+        for (LogRecords records = new LogRecords(content); records.next(); ) {
             Position next = records.position();
             if (next.zxid() > snapshot.end().zxid() && !moment.includes(next)) {
                 return false;

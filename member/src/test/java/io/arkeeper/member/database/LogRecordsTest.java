@@ -1,0 +1,66 @@
+package io.arkeeper.member.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.zip.Adler32;
+import org.junit.jupiter.api.Test;
+
+final class LogRecordsTest {
+    private static final int PADDING_BYTES = 300_000; // zeros, with which ZooKeeper allocates a log
+
+    /** Records end anywhere in the reader's buffer, and some are larger than it. */
+    @Test
+    void readsExactlyTheRecordsBeforeACutOrAChangedByte() throws IOException {
+        Random random = new Random(1);
+        for (int round = 0; round < 50; round++) {
+            ByteSink log = new ByteSink();
+            List<Integer> ends = new ArrayList<>(List.of(0));
+            while (log.size() < 600_000) {
+                log.write(record(random, 32 + random.nextInt(random.nextInt(50) == 0 ? 300_000 : 3000)));
+                ends.add(log.size());
+            }
+            int fault = random.nextInt(log.size());
+            byte[] before = Arrays.copyOf(
+                    log.array(),
+                    ends.stream().filter(end -> end <= fault).toList().getLast());
+            byte[] padded = Arrays.copyOf(log.toByteArray(), log.size() + PADDING_BYTES);
+
+            assertReads(padded, log.toByteArray());
+            assertReads(Arrays.copyOf(padded, fault), before);
+            padded[fault] ^= 0x40;
+            assertReads(padded, before);
+        }
+    }
+
+    private static byte[] record(Random random, int length) {
+        byte[] transaction = new byte[length];
+        random.nextBytes(transaction);
+        Adler32 sum = new Adler32();
+        sum.update(transaction);
+        return ByteBuffer.allocate(length + 13)
+                .putLong(sum.getValue())
+                .putInt(length)
+                .put(transaction)
+                .put((byte) 0x42)
+                .array();
+    }
+
+    private static void assertReads(byte[] log, byte[] expected) throws IOException {
+        for (LogRecords records : List.of(new LogRecords(log), new LogRecords(new ByteArrayInputStream(log)))) {
+            ByteSink read = new ByteSink();
+            while (records.next()) {
+                records.copyTo(read);
+            }
+            assertThat(Arrays.mismatch(read.toByteArray(), expected))
+                    .as("the first byte that differs")
+                    .isEqualTo(-1);
+        }
+    }
+}

@@ -50,6 +50,7 @@
         <version.servlet-api>3.1.0</version.servlet-api>
         <version.commons-cli>1.5.0</version.commons-cli>
         <version.snappy>1.1.10.5</version.snappy>
+        <version.httpcore>5.4.4</version.httpcore>
         <version.commons-compress>1.28.0</version.commons-compress>
         <version.xz>1.10</version.xz>
         <version.bouncycastle>1.86</version.bouncycastle>
@@ -141,6 +142,11 @@
                 <groupId>org.xerial.snappy</groupId>
                 <artifactId>snappy-java</artifactId>
                 <version>${version.snappy}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.httpcomponents.core5</groupId>
+                <artifactId>httpcore5</artifactId>
+                <version>${version.httpcore}</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.commons</groupId>

@@ -78,6 +78,11 @@
             <artifactId>snappy-java</artifactId>
         </dependency>
         <dependency>
+            <!-- HTTP for backups to S3 -->
+            <groupId>org.apache.httpcomponents.core5</groupId>
+            <artifactId>httpcore5</artifactId>
+        </dependency>
+        <dependency>
             <!-- ZooKeeper's authentication providers name it in a method that only its AdminServer calls. -->
             <groupId>javax.servlet</groupId>
             <artifactId>javax.servlet-api</artifactId>

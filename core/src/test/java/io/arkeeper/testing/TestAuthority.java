@@ -123,11 +123,15 @@ public final class TestAuthority {
 
     /** Presents a certificate of any CA, and trusts this one. */
     public SSLContext context(Issued shown) {
+        return context(keyStore(shown, NO_PASSWORD));
+    }
+
+    static KeyStore keyStore(Issued issued, char[] password) {
         KeyStore own = keyStore();
         try {
             own.setKeyEntry(
-                    "own", key(shown.key()), NO_PASSWORD, new Certificate[] {certificateOf(shown.certificate())});
-            return context(own);
+                    "own", key(issued.key()), password, new Certificate[] {certificateOf(issued.certificate())});
+            return own;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -30,7 +30,6 @@ final class JavaRuntime {
             "java.logging",
             "java.management",
             "java.naming",
-            "java.net.http", // backups to S3
             "java.security.jgss", // Kerberos for clients and between members
             "java.security.sasl",
             "java.xml",

@@ -15,12 +15,12 @@ import java.util.Optional;
 /** The encryption keys: the Secret's entry {@code key} encrypts, and all its entries decrypt. */
 public final class Keys {
 
-    private final Optional<Path> secret;
+    private final Optional<SecretText> secret;
     private final List<String> further;
 
     /** @param further keys that only decrypt */
     public Keys(Optional<Path> secret, List<String> further) {
-        this.secret = secret;
+        this.secret = secret.map(SecretText::new);
         this.further = List.copyOf(further);
     }
 
@@ -29,7 +29,7 @@ public final class Keys {
         if (secret.isEmpty()) {
             return Optional.empty();
         }
-        String key = SecretText.entries(secret.get()).getOrDefault("key", "");
+        String key = secret.get().entries().getOrDefault("key", "");
         if (!BackupKey.isUsable(key)) {
             throw new IOException(
                     BackupKey.refusal("the entry 'key' in the Secret of backup.encryption.existingSecret"));
@@ -40,7 +40,7 @@ public final class Keys {
     byte[] withId(long id) throws IOException {
         List<String> all = new ArrayList<>(further);
         if (secret.isPresent()) {
-            all.addAll(SecretText.entries(secret.get()).values());
+            all.addAll(secret.get().entries().values());
         }
         return all.stream()
                 .filter(BackupKey::isUsable)

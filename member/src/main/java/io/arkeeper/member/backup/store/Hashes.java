@@ -2,9 +2,11 @@ package io.arkeeper.member.backup.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.zip.CRC32C;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -26,13 +28,21 @@ public final class Hashes {
         }
     }
 
-    static String sha256(byte[] bytes) {
+    static String sha256(ByteBuffer bytes) {
         return HexFormat.of().formatHex(digest("SHA-256", bytes));
     }
 
-    static byte[] digest(String algorithm, byte[] bytes) {
+    static byte[] crc32c(ByteBuffer bytes) {
+        CRC32C sum = new CRC32C();
+        sum.update(bytes.slice());
+        return ByteBuffer.allocate(Integer.BYTES).putInt((int) sum.getValue()).array();
+    }
+
+    static byte[] digest(String algorithm, ByteBuffer bytes) {
         try {
-            return MessageDigest.getInstance(algorithm).digest(bytes);
+            MessageDigest digest = MessageDigest.getInstance(algorithm);
+            digest.update(bytes.slice());
+            return digest.digest();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

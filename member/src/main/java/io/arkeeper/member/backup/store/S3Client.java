@@ -5,30 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.member.config.S3Settings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.nio.ByteBuffer;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Deque;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.SubmissionPublisher;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -38,34 +27,62 @@ import javax.net.ssl.TrustManagerFactory;
 final class S3Client {
 
     private static final int ATTEMPTS = 3;
-    private static final int SLICE_BYTES = 256 << 10;
     private static final Duration BACK_OFF = Duration.ofMillis(100);
-    private static final Duration TO_CONNECT = Duration.ofSeconds(5);
+
+    /** The connections that were made with one {@code ca.crt}; the one that was used last comes first. */
+    private record Pool(String authorities, Optional<SSLContext> tls, Deque<S3Connection> idle) {
+
+        Optional<S3Connection> take() {
+            for (S3Connection next = idle.poll(); next != null; next = idle.poll()) {
+                if (next.isReusable()) {
+                    return Optional.of(next);
+                }
+                next.close();
+            }
+            return Optional.empty();
+        }
+
+        void clear() {
+            for (S3Connection next = idle.poll(); next != null; next = idle.poll()) {
+                next.close();
+            }
+        }
+    }
 
     private final S3Settings settings;
+    private final SecretText secret;
     private final Duration timeout;
-    private final Map<String, HttpClient> byAuthorities = new ConcurrentHashMap<>();
+    private Optional<Pool> pool = Optional.empty();
 
     /** @param timeout for a request with its whole response */
     S3Client(S3Settings settings, Duration timeout) {
         this.settings = settings;
+        this.secret = new SecretText(settings.secret());
         this.timeout = timeout;
     }
 
+    boolean usesTls() {
+        return settings.endpoint().getScheme().equals("https");
+    }
+
     /** Repeats a request after a lost connection, and after the statuses for which S3 asks for that. */
-    S3Response send(String method, URI uri, Map<String, String> headers, byte[] body) throws IOException {
-        Map<String, String> secret = SecretText.entries(settings.secret());
-        HttpRequest request = signed(method, uri, headers, body, secret);
-        HttpClient client = client(secret.getOrDefault("ca.crt", ""));
+    S3Response send(S3Request unsigned) throws IOException {
+        Map<String, String> entries = secret.entries();
+        S3Request request = signed(unsigned, entries);
+        Pool connections = pool(entries.getOrDefault("ca.crt", ""));
         for (int attempt = 1; ; attempt++) {
             try {
-                S3Response response = exchange(client, request);
+                S3Response response = exchange(connections, request);
                 if (!response.isTemporary() || attempt == ATTEMPTS) {
                     return response;
                 }
-            } catch (ExecutionException e) {
-                if (attempt == ATTEMPTS) {
-                    throw unanswered(e.getCause());
+            } catch (IOException e) {
+                connections.clear(); // a server that restarts closes them all
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new IOException("the request to %s was interrupted".formatted(settings.endpoint()), e);
+                }
+                if (attempt == ATTEMPTS || e instanceof SocketTimeoutException) {
+                    throw e;
                 }
             }
             LockSupport.parkNanos(
@@ -73,72 +90,51 @@ final class S3Client {
         }
     }
 
-    private S3Response exchange(HttpClient client, HttpRequest request) throws IOException, ExecutionException {
-        Future<HttpResponse<byte[]>> pending = client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+    private S3Response exchange(Pool connections, S3Request request) throws IOException {
+        Optional<S3Connection> idle = connections.take();
+        S3Connection connection = idle.isPresent() ? idle.get() : connect(request.uri(), connections.tls());
         try {
-            HttpResponse<byte[]> response = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            return new S3Response(response.statusCode(), response.body());
-        } catch (TimeoutException e) {
-            pending.cancel(true);
+            S3Response response = connection.exchange(request, timeout);
+            connections.idle().push(connection);
+            return response;
+        } catch (SocketTimeoutException e) {
+            throw new SocketTimeoutException("%s did not answer within %d s; check the server's load and the network"
+                    .formatted(settings.endpoint(), timeout.toSeconds()));
+        } catch (IOException e) {
             throw new IOException(
-                    "%s did not answer within %d s; check the server's load and the network"
-                            .formatted(settings.endpoint(), timeout.toSeconds()),
+                    "the connection to %s was lost during a request; check the server and the network"
+                            .formatted(settings.endpoint()),
                     e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the request to %s was interrupted".formatted(settings.endpoint()), e);
         }
     }
 
-    private IOException unanswered(Throwable cause) {
-        String sentence =
-                switch (cause) {
-                    case SSLException _ ->
-                        "TLS with %s failed (%s); check the endpoint's name, and ca.crt in the Secret of backup.s3.existingSecret"
-                                .formatted(settings.endpoint(), cause.getMessage());
-                    case ConnectException _
-                    when cause.getCause() instanceof UnresolvedAddressException ->
-                        "the name of %s does not resolve; check backup.s3.endpoint and DNS"
-                                .formatted(settings.endpoint());
-                    case ConnectException _, HttpTimeoutException _ ->
-                        "%s cannot be reached; check backup.s3.endpoint, the server and the network policies"
-                                .formatted(settings.endpoint());
-                    default ->
-                        "the connection to %s was lost during a request; check the server and the network"
-                                .formatted(settings.endpoint());
-                };
-        return new IOException(sentence, cause);
+    private S3Connection connect(URI uri, Optional<SSLContext> tls) throws IOException {
+        try {
+            return new S3Connection(uri, tls);
+        } catch (IOException e) {
+            String sentence =
+                    switch (e) {
+                        case SSLException _ ->
+                            "TLS with %s failed (%s); check the endpoint's name, and ca.crt in the Secret of backup.s3.existingSecret"
+                                    .formatted(settings.endpoint(), e.getMessage());
+                        case UnknownHostException _ ->
+                            "the name of %s does not resolve; check backup.s3.endpoint and DNS"
+                                    .formatted(settings.endpoint());
+                        default ->
+                            "%s cannot be reached; check backup.s3.endpoint, the server and the network policies"
+                                    .formatted(settings.endpoint());
+                    };
+            throw new IOException(sentence, e);
+        }
     }
 
-    private HttpRequest signed(
-            String method, URI uri, Map<String, String> given, byte[] body, Map<String, String> secret)
-            throws IOException {
-        Map<String, String> headers = new TreeMap<>(given);
-        if (!secret.getOrDefault("AWS_SESSION_TOKEN", "").isEmpty()) {
-            headers.put("x-amz-security-token", entry(secret, "AWS_SESSION_TOKEN"));
-        }
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri).method(method, publisher(body));
-        new S3Signature(entry(secret, "AWS_ACCESS_KEY_ID"), entry(secret, "AWS_SECRET_ACCESS_KEY"), settings.region())
-                .headers(method, uri, headers, body, Instant.now())
-                .forEach(request::header);
-        return request.build();
-    }
-
-    /** {@code ofByteArray} copies the body into buffers of 16 KiB, and sends each with a system call of its own. */
-    private static BodyPublisher publisher(byte[] body) {
-        if (body.length <= SLICE_BYTES) {
-            return BodyPublishers.ofByteArray(body);
-        }
-        return BodyPublishers.fromPublisher(
-                subscriber -> {
-                    try (var slices = new SubmissionPublisher<ByteBuffer>(Runnable::run, Integer.MAX_VALUE)) {
-                        slices.subscribe(subscriber);
-                        for (int at = 0; at < body.length; at += SLICE_BYTES) {
-                            slices.submit(ByteBuffer.wrap(body, at, Math.min(SLICE_BYTES, body.length - at)));
-                        }
-                    }
-                },
-                body.length);
+    private S3Request signed(S3Request request, Map<String, String> secret) throws IOException {
+        S3Request withToken = secret.getOrDefault("AWS_SESSION_TOKEN", "").isEmpty()
+                ? request
+                : request.with("x-amz-security-token", entry(secret, "AWS_SESSION_TOKEN"));
+        return new S3Signature(
+                        entry(secret, "AWS_ACCESS_KEY_ID"), entry(secret, "AWS_SECRET_ACCESS_KEY"), settings.region())
+                .signed(withToken, Instant.now());
     }
 
     private static String entry(Map<String, String> secret, String key) throws IOException {
@@ -150,20 +146,13 @@ final class S3Client {
         return value;
     }
 
-    private synchronized HttpClient client(String authorities) throws IOException {
-        if (!byAuthorities.containsKey(authorities)) {
-            HttpClient.Builder client = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .proxy(HttpClient.Builder.NO_PROXY)
-                    .connectTimeout(TO_CONNECT);
-            if (settings.endpoint().getScheme().equals("https")) {
-                client.sslContext(trusting(authorities));
-            }
-            byAuthorities.values().forEach(HttpClient::shutdown);
-            byAuthorities.clear();
-            byAuthorities.put(authorities, client.build());
+    private synchronized Pool pool(String authorities) throws IOException {
+        if (pool.filter(present -> present.authorities().equals(authorities)).isEmpty()) {
+            Optional<SSLContext> tls = usesTls() ? Optional.of(trusting(authorities)) : Optional.empty();
+            pool.ifPresent(Pool::clear);
+            pool = Optional.of(new Pool(authorities, tls, new ConcurrentLinkedDeque<>()));
         }
-        return byAuthorities.get(authorities);
+        return pool.orElseThrow();
     }
 
     /** The image has no public CAs. */

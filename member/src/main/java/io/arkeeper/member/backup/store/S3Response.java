@@ -33,9 +33,9 @@ final class S3Response {
         return body;
     }
 
-    /** 409 is the answer to one of two conditional writes at the same time. */
+    /** A proxy can end an idle connection with 408. 409 is the answer to one of two conditional writes at once. */
     boolean isTemporary() {
-        return Set.of(409, 429, 500, 502, 503, 504).contains(status);
+        return Set.of(408, 409, 429, 500, 502, 503, 504).contains(status);
     }
 
     /** Empty where the body is not XML, such as the error page of a proxy. */

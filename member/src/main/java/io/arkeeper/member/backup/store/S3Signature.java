@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
 import java.net.URLEncoder;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
 
 /** AWS Signature Version 4 in the Authorization header, with the payload in a single chunk. */
 final class S3Signature {
+
+    static final String PAYLOAD = "x-amz-content-sha256";
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -39,24 +42,21 @@ final class S3Signature {
                 .replace("%7E", "~");
     }
 
-    /**
-     * The headers to send, except Host.
-     *
-     * @param uri encoded with {@link #encode}, its parameters sorted, without a default port
-     * @param given with names in lower case
-     */
-    Map<String, String> headers(String method, URI uri, Map<String, String> given, byte[] body, Instant now) {
+    /** Adds the body's SHA-256 unless the request has {@link #PAYLOAD}. */
+    S3Request signed(S3Request given, Instant now) {
         String time = TIME.format(now);
-        String payload = Hashes.sha256(body);
-        SortedMap<String, String> headers = new TreeMap<>(given);
-        headers.putAll(Map.of("host", uri.getRawAuthority(), "x-amz-content-sha256", payload, "x-amz-date", time));
+        URI uri = given.uri();
+        SortedMap<String, String> headers = new TreeMap<>(given.headers());
+        headers.putAll(Map.of("host", uri.getRawAuthority(), "x-amz-date", time));
+        String payload =
+                headers.computeIfAbsent(PAYLOAD, _ -> Hashes.sha256(given.body().orElse(ByteBuffer.allocate(0))));
         String names = String.join(";", headers.keySet());
         String lines = headers.entrySet().stream()
                 .map(header -> header.getKey() + ":" + header.getValue() + "\n")
                 .collect(Collectors.joining());
         String request = String.join(
                 "\n",
-                method,
+                given.method(),
                 uri.getRawPath(),
                 Objects.requireNonNullElse(uri.getRawQuery(), ""),
                 lines,
@@ -68,12 +68,11 @@ final class S3Signature {
             key = Hashes.hmac(key, step);
         }
         byte[] signature = Hashes.hmac(
-                key, String.join("\n", "AWS4-HMAC-SHA256", time, scope, Hashes.sha256(request.getBytes(UTF_8))));
+                key, String.join("\n", "AWS4-HMAC-SHA256", time, scope, Hashes.sha256(UTF_8.encode(request))));
         headers.put(
                 "authorization",
                 "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
                         .formatted(accessKey, scope, names, HexFormat.of().formatHex(signature)));
-        headers.remove("host");
-        return headers;
+        return new S3Request(given.method(), uri, headers, given.body());
     }
 }

@@ -13,14 +13,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.w3c.dom.Document;
 
 /** A prefix in a bucket of an S3-compatible server: PutObject, GetObject, ListObjectsV2 and DeleteObject. */
 public final class S3Store implements ObjectStore {
 
-    private static final byte[] NO_BODY = {};
+    private static final int FILES_WITH_DIGESTS = 1000; // after a refusal, which may have had another cause
     private static final int BAD_REQUEST = 400;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int EXISTS = 412;
     private static final int NOT_IMPLEMENTED = 501;
@@ -28,9 +30,8 @@ public final class S3Store implements ObjectStore {
     private final BackupTarget.Bucket bucket;
     private final String address;
     private final S3Client client;
+    private final AtomicInteger filesWithDigests = new AtomicInteger();
     private volatile boolean hasConditionalWrites = true;
-    // Only buckets with Object Lock need it. It takes twice as long as the SHA-256 that protects every request.
-    private volatile boolean sendsMd5;
 
     /** @param timeout for each request */
     public S3Store(BackupTarget.Bucket bucket, S3Settings settings, Duration timeout) {
@@ -41,46 +42,67 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public void create(String name, ByteBuffer content) throws IOException {
-        byte[] copy = new byte[content.remaining()]; // the client may still send after a timeout or an early response
-        content.slice().get(copy);
         try {
-            put(name, copy);
+            put(name, content, filesWithDigests.getAndUpdate(left -> Math.max(0, left - 1)) > 0);
         } catch (IOException e) {
-            sendsMd5 = true; // a server that refuses a large request may close the connection before its reason arrives
+            filesWithDigests.set(FILES_WITH_DIGESTS); // the server may have closed the connection instead of refusing
             throw e;
         }
     }
 
-    private void put(String name, byte[] content) throws IOException {
-        Map<String, String> headers = new TreeMap<>();
+    private void put(String name, ByteBuffer content, boolean withDigests) throws IOException {
+        Map<String, String> headers = new TreeMap<>(checksums(content, withDigests));
         headers.put("content-type", "application/octet-stream");
-        boolean withMd5 = sendsMd5;
-        if (withMd5) {
-            headers.put("content-md5", Base64.getEncoder().encodeToString(Hashes.digest("MD5", content)));
-        }
         boolean conditional = hasConditionalWrites;
         if (conditional) {
             headers.put("if-none-match", "*");
         } else if (read(name).isPresent()) {
             return;
         }
-        S3Response response = client.send("PUT", uri(name), headers, content);
-        if (conditional
-                && (response.status() == NOT_IMPLEMENTED
-                        || (response.status() == BAD_REQUEST && response.code().equals("NotImplemented")))) {
+        S3Response response = client.send(new S3Request("PUT", uri(name), headers, Optional.of(content)));
+        if (!withDigests && mayNeedDigests(response)) {
+            filesWithDigests.set(FILES_WITH_DIGESTS);
+            put(name, content, true);
+        } else if (conditional && isNotImplemented(response)) {
             hasConditionalWrites = false;
-            put(name, content);
-        } else if (!withMd5 && response.status() == BAD_REQUEST) {
-            sendsMd5 = true;
-            put(name, content);
+            put(name, content, withDigests);
         } else if (response.status() != EXISTS) {
             response.requireSuccess(bucket, "s3:PutObject");
         }
     }
 
+    /**
+     * SHA-256 and MD5 take longer than the rest of an upload. TLS protects the body, so a CRC is enough there. Every
+     * server accepts the two digests.
+     */
+    private Map<String, String> checksums(ByteBuffer content, boolean withDigests) {
+        Base64.Encoder base64 = Base64.getEncoder();
+        if (withDigests) {
+            return Map.of("content-md5", base64.encodeToString(Hashes.digest("MD5", content)));
+        }
+        return client.usesTls()
+                ? Map.of(
+                        S3Signature.PAYLOAD,
+                        "UNSIGNED-PAYLOAD",
+                        "x-amz-checksum-crc32c",
+                        base64.encodeToString(Hashes.crc32c(content)))
+                : Map.of();
+    }
+
+    /** Object Lock can require the MD5, a bucket policy the SHA-256, and older servers know no CRC. */
+    private boolean mayNeedDigests(S3Response response) {
+        return response.status() == BAD_REQUEST
+                || (client.usesTls() && (response.status() == FORBIDDEN || response.status() == NOT_IMPLEMENTED));
+    }
+
+    private static boolean isNotImplemented(S3Response response) {
+        return response.status() == NOT_IMPLEMENTED
+                || (response.status() == BAD_REQUEST && response.code().equals("NotImplemented"));
+    }
+
     @Override
     public Optional<byte[]> read(String name) throws IOException {
-        S3Response response = client.send("GET", uri(name), Map.of(), NO_BODY);
+        S3Response response = client.send(new S3Request("GET", uri(name)));
         return isMissing(response)
                 ? Optional.empty()
                 : Optional.of(response.requireSuccess(bucket, "s3:GetObject").body());
@@ -113,7 +135,7 @@ public final class S3Store implements ObjectStore {
     private Document page(String prefix, Optional<String> token) throws IOException {
         String query = token.map(text -> "continuation-token=" + S3Signature.encode(text) + "&")
                         .orElse("") + "delimiter=%2F&list-type=2&prefix=" + S3Signature.encode(prefix);
-        return client.send("GET", URI.create(address + "/?" + query), Map.of(), NO_BODY)
+        return client.send(new S3Request("GET", URI.create(address + "/?" + query)))
                 .requireSuccess(bucket, "s3:ListBucket")
                 .xml()
                 .filter(xml -> xml.getDocumentElement().getTagName().equals("ListBucketResult"))
@@ -128,7 +150,7 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public void delete(String name) throws IOException {
-        S3Response response = client.send("DELETE", uri(name), Map.of(), NO_BODY);
+        S3Response response = client.send(new S3Request("DELETE", uri(name)));
         if (!isMissing(response)) {
             response.requireSuccess(bucket, "s3:DeleteObject");
         }

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class S3SignatureTest {
@@ -17,12 +18,14 @@ final class S3SignatureTest {
                 new S3Settings(URI.create("https://s3.amazonaws.com"), "us-east-1", false, Path.of("unused"));
         Map<String, String> headers = new S3Signature(
                         "EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", "us-east-1")
-                .headers(
-                        "GET",
-                        URI.create(virtualHosted.address("examplebucket") + "/test.txt"),
-                        Map.of("range", "bytes=0-9"),
-                        new byte[0],
-                        Instant.parse("2013-05-24T00:00:00Z"));
+                .signed(
+                        new S3Request(
+                                "GET",
+                                URI.create(virtualHosted.address("examplebucket") + "/test.txt"),
+                                Map.of("range", "bytes=0-9"),
+                                Optional.empty()),
+                        Instant.parse("2013-05-24T00:00:00Z"))
+                .headers();
         assertThat(headers.get("authorization"))
                 .endsWith("Signature=f0e8bdb87c964420e857bd35b5d6ed310bd44f0170aba48dd91039c6036bdb41");
     }

@@ -10,6 +10,7 @@ import io.arkeeper.member.testing.SmallDisk;
 import io.arkeeper.member.testing.TestNames;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.S3Server;
+import io.arkeeper.testing.TestAuthority;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A folder and real S3-compatible servers behave alike. */
 final class StoresIT {
     private static final byte[] FIRST = {1, 2, 3};
+
+    private final TestAuthority authority = new TestAuthority("Storage");
 
     @TempDir
     private Path root;
@@ -59,8 +63,23 @@ final class StoresIT {
     }
 
     @Test
+    void s3proxyWithTls() throws Exception {
+        try (S3Server server = new S3Server("s3proxy", root, Optional.of(authority))) {
+            assertS3(server);
+        }
+    }
+
+    @Test
     void s3proxy() throws Exception {
         try (S3Server server = new S3Server("s3proxy", root)) {
+            assertS3(server);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void minioWithTls() throws Exception {
+        try (S3Server server = new S3Server("minio", root, Optional.of(authority))) {
             assertS3(server);
         }
     }
@@ -94,7 +113,13 @@ final class StoresIT {
 
     private ObjectStore store(URI endpoint, String bucket, String key) throws IOException {
         MountedSecret secret = new MountedSecret(Files.createTempDirectory(root, "secret"))
-                .put(Map.of("AWS_ACCESS_KEY_ID", S3Server.ACCESS_KEY, "AWS_SECRET_ACCESS_KEY", key));
+                .put(Map.of(
+                        "AWS_ACCESS_KEY_ID",
+                        S3Server.ACCESS_KEY,
+                        "AWS_SECRET_ACCESS_KEY",
+                        key,
+                        "ca.crt",
+                        authority.certificate()));
         return new S3Store(
                 new BackupTarget.Bucket(bucket, "备份/a b+c&d=~%41/"),
                 new S3Settings(endpoint, "us-east-1", true, secret.directory()),

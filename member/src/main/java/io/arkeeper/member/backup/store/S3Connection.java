@@ -1,0 +1,164 @@
+package io.arkeeper.member.backup.store;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.io.entity.EntityTemplate;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.io.Closer;
+
+/** An HTTP/1.1 connection for one request at a time. The calling thread does all the work, and can be interrupted. */
+final class S3Connection implements AutoCloseable {
+
+    private static final int MILLIS_TO_CONNECT = 5000;
+    private static final Duration LONGEST_IDLE = Duration.ofSeconds(15); // firewalls forget connections silently
+    private static final int STEP_BYTES = 128 << 10;
+
+    private final SocketChannel channel = SocketChannel.open();
+    private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(Http1Config.DEFAULT);
+    private final byte[] step = new byte[STEP_BYTES];
+    private long usedAt = System.nanoTime();
+
+    /** @param tls empty for plain HTTP */
+    S3Connection(URI uri, Optional<SSLContext> tls) throws IOException {
+        int port = uri.getPort() >= 0 ? uri.getPort() : tls.map(_ -> 443).orElse(80);
+        try {
+            Socket plain = channel.socket();
+            plain.connect(new InetSocketAddress(uri.getHost(), port), MILLIS_TO_CONNECT);
+            plain.setTcpNoDelay(true);
+            if (tls.isPresent()) {
+                http.bind(secured(plain, uri.getHost(), tls.get()), plain);
+            } else {
+                http.bind(plain);
+            }
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private static SSLSocket secured(Socket plain, String host, SSLContext tls) throws IOException {
+        SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        socket.setSoTimeout(MILLIS_TO_CONNECT);
+        socket.startHandshake();
+        socket.setSoTimeout(0);
+        return socket;
+    }
+
+    /**
+     * Closes the connection unless another request may follow.
+     *
+     * @param timeout for the request with its whole response; a socket's own timeout does not end a write
+     * @throws SocketTimeoutException after the timeout
+     */
+    S3Response exchange(S3Request request, Duration timeout) throws IOException {
+        CompletableFuture<Boolean> late =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        CompletableFuture<Void> _ = late.thenAccept(isLate -> {
+            if (isLate) {
+                close();
+            }
+        });
+        try {
+            return exchange(message(request));
+        } catch (IOException | HttpException e) {
+            close();
+            throw late.getNow(false) ? new SocketTimeoutException() : new IOException(e);
+        } finally {
+            late.complete(false);
+            usedAt = System.nanoTime();
+        }
+    }
+
+    private S3Response exchange(ClassicHttpRequest request) throws IOException, HttpException {
+        boolean whole = send(request);
+        ClassicHttpResponse response = finalResponse();
+        if (!whole && response.getCode() < HttpStatus.SC_REDIRECTION) {
+            throw new IOException("the server accepted a part of the request");
+        }
+        byte[] body = {};
+        if (MessageSupport.canResponseHaveBody(request.getMethod(), response)) {
+            http.receiveResponseEntity(response);
+            body = response.getEntity().getContent().readAllBytes();
+        }
+        if (!whole || !DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, HttpCoreContext.create())) {
+            close();
+        }
+        return new S3Response(response.getCode(), body);
+    }
+
+    /** Whether all was sent. A server that refuses a large request closes the connection, but its reason can be read. */
+    private boolean send(ClassicHttpRequest request) throws HttpException {
+        try {
+            http.sendRequestHeader(request);
+            http.sendRequestEntity(request);
+            http.flush();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private ClassicHttpResponse finalResponse() throws IOException, HttpException {
+        ClassicHttpResponse response;
+        do {
+            response = http.receiveResponseHeader();
+        } while (response.getCode() < HttpStatus.SC_OK);
+        return response;
+    }
+
+    private ClassicHttpRequest message(S3Request request) {
+        ClassicHttpRequest message = new BasicClassicHttpRequest(request.method(), request.uri());
+        request.headers().forEach(message::addHeader);
+        message.addHeader(HttpHeaders.USER_AGENT, "arkeeper");
+        request.body().ifPresent(body -> {
+            message.addHeader(HttpHeaders.CONTENT_LENGTH, body.remaining());
+            message.setEntity(new EntityTemplate(body.remaining(), null, null, out -> write(body.slice(), out)));
+        });
+        return message;
+    }
+
+    /** {@code ByteBufferEntity} would send a TLS record for each 4 KiB. */
+    private void write(ByteBuffer body, OutputStream out) throws IOException {
+        while (body.hasRemaining()) {
+            int size = Math.min(step.length, body.remaining());
+            body.get(step, 0, size);
+            out.write(step, 0, size);
+        }
+    }
+
+    boolean isReusable() {
+        return channel.isOpen() && System.nanoTime() - usedAt < LONGEST_IDLE.toNanos();
+    }
+
+    /** Sends no TLS close message, because that could wait for the server. */
+    @Override
+    public void close() {
+        Closer.closeQuietly(channel);
+    }
+}

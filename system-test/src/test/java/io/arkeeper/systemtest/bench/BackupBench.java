@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.LocalShell;
+import io.arkeeper.testing.MountedSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -30,7 +32,7 @@ public record BackupBench(Path home, Path work) {
                 Path.of(arguments[2]),
                 bench.key().getParent());
         int znodes = Integer.parseInt(arguments[5]);
-        Files.writeString(bench.key(), "k".repeat(32));
+        new MountedSecret(bench.key().getParent()).put(Map.of("key", "k".repeat(32)));
         Files.writeString(
                 Path.of(arguments[3]),
                 cost.measure(Integer.parseInt(arguments[4])) + """

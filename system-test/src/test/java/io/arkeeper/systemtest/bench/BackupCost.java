@@ -82,7 +82,8 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
                 backup is encrypted. Each of %d runs starts an ensemble for each target and one without a backup, warms them
                 up, and gives each %d turns of %d s. A run compares the mean of the writes and the median of the p99. Ratios
                 are means of the runs, with their standard error. The lag is the
-                worst at the end of a turn. The S3 endpoint discards the files. The daily verification is off.
+                worst at the end of a turn. The S3 endpoint discards the files, and runs only while a processor
+                is idle. The daily verification is off.
 
                 """.formatted(runs, TURNS, TURN.toSeconds()) + report.table();
     }

@@ -16,17 +16,24 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
-/** An S3 endpoint with TLS that keeps only the names of files. A real server's work would count as the members'. */
+/**
+ * An S3 endpoint with TLS that keeps only the names of files. A real server has processors of its own, so this one runs
+ * only while a processor is idle.
+ */
 final class DiscardingBucket implements AutoCloseable {
     private static final String BUCKET = "/backups/";
 
     private final Path secret;
     private final HttpsServer server;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Set<String> names = new TreeSet<>();
 
-    DiscardingBucket(Path secret) throws IOException {
+    DiscardingBucket(Path secret) throws IOException, InterruptedException, ExecutionException {
         this.secret = Files.createDirectories(secret);
         TestAuthority authority = new TestAuthority("Bench");
         new MountedSecret(secret)
@@ -35,7 +42,21 @@ final class DiscardingBucket implements AutoCloseable {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(authority.context(authority.issue("localhost"))));
         server.createContext(BUCKET, this::answer);
+        thread.submit(DiscardingBucket::runOnlyWhenIdle).get();
+        server.setExecutor(thread);
         server.start();
+    }
+
+    private static Void runOnlyWhenIdle() throws IOException, InterruptedException {
+        String id = Path.of("/proc/thread-self").toRealPath().getFileName().toString();
+        if (new ProcessBuilder("chrt", "--idle", "--pid", "0", id)
+                        .inheritIO()
+                        .start()
+                        .waitFor()
+                != 0) {
+            throw new IOException("chrt cannot lower the priority of the bucket's thread");
+        }
+        return null;
     }
 
     /** Of a member that writes its backup here. */
@@ -73,5 +94,6 @@ final class DiscardingBucket implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        thread.close();
     }
 }

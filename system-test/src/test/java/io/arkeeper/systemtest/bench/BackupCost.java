@@ -32,11 +32,13 @@ import org.apache.zookeeper.ZooKeeper;
 record BackupCost(Path home, Path disk, Path memory, Path keys) {
     private static final int SUBNET = 215; // and the next three
     private static final int SESSIONS = 21; // as many at each member, whichever leads
-    private static final int TURNS = 30;
-    private static final Duration TURN = Duration.ofSeconds(2);
+    // Many short turns, because the speed of a shared machine changes by a tenth from one second to the next.
+    private static final int TURNS = 50;
+    private static final Duration TURN = Duration.ofMillis(500);
+    private static final Duration WARM_UP_TURN = Duration.ofSeconds(2);
     private static final int WARM_UP_TURNS = 14; // for each kind of data
     // A turn then begins with as much to archive as it leaves.
-    private static final Duration LEAD_IN = Duration.ofMillis(300);
+    private static final Duration LEAD_IN = Duration.ofMillis(250);
     private static final Map<String, Workload> DATA = new TreeMap<>(Map.of(
             "JSON", Workload.TEXT_WRITES.from(SESSIONS, 20), "random bytes", Workload.WRITES.from(SESSIONS, 20)));
 
@@ -57,7 +59,7 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
                     client.multi(List.of(Op.check("/", -1)));
                 }
             }
-            ensemble.send(workload, TURN);
+            ensemble.send(workload, WARM_UP_TURN);
         }
 
         /** A backup that falls behind would look cheap. */
@@ -80,12 +82,12 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
         return """
                 Writes of 1 KiB saturate the processors, which three members share with the clients and the target. The
                 backup is encrypted. Each of %d runs starts an ensemble for each target and one without a backup, warms them
-                up, and gives each %d turns of %d s. A run compares the mean of the writes and the median of the p99. Ratios
-                are means of the runs, with their standard error. The lag is the
-                worst at the end of a turn. The S3 endpoint discards the files, and runs only while a processor
+                up, and gives each %d turns of %d ms. A run compares the mean of the writes and the median of the p99. Ratios
+                are means of the runs, with their standard error. The lag is measured at the end of each turn:
+                median and worst. The S3 endpoint discards the files, and runs only while a processor
                 is idle. The daily verification is off.
 
-                """.formatted(runs, TURNS, TURN.toSeconds()) + report.table();
+                """.formatted(runs, TURNS, TURN.toMillis()) + report.table();
     }
 
     private void run(Random random, BackupCostReport report) throws Exception {

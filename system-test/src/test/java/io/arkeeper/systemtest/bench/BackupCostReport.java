@@ -45,13 +45,15 @@ final class BackupCostReport {
                     writes(turns(runs, Target.NONE)),
                     p99(turns(runs, Target.NONE))));
             for (Target target : EnumSet.complementOf(EnumSet.of(Target.NONE))) {
+                Figures lag = Figures.of(turns(runs, target), Turn::lag);
                 table.append(String.format(
                         Locale.ROOT,
-                        "| | %s | %s | %s | %.1f s |%n",
+                        "| | %s | %s | %s | %.1f s, %.1f s |%n",
                         target.label,
                         ratio(runs, target, BackupCostReport::writes),
                         ratio(runs, target, BackupCostReport::p99),
-                        Figures.of(turns(runs, target), Turn::lag).worst()));
+                        lag.median(),
+                        lag.worst()));
             }
         });
         return table.toString();

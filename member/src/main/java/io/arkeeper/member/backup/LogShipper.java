@@ -43,6 +43,7 @@ final class LogShipper {
     private volatile Optional<Position> archived = Optional.empty();
     private volatile Instant caughtUpAt;
     private volatile long backlogAt = Long.MAX_VALUE; // a zxid
+    private long backlogTransactions = BACKLOG_BYTES / 1024; // a guess until the first file
     private Optional<Instant> stuckSince = Optional.empty();
     private LogTail.Cursor cursor; // set with the timeline
     private long folder;
@@ -63,8 +64,13 @@ final class LogShipper {
         if (timeline.isEmpty()) {
             resume();
         }
-        Instant now = clock.instant();
         long committed = term.committed();
+        shipUpTo(committed);
+        backlogAt = committed + backlogTransactions;
+    }
+
+    private void shipUpTo(long committed) throws IOException, InterruptedException {
+        Instant now = clock.instant();
         while (cursor.last().zxid() < committed) {
             records.reset();
             Optional<LogTail.Cursor> next = log.read(cursor, committed, records, TimelineFiles.FILE_BYTES);
@@ -105,7 +111,7 @@ final class LogShipper {
         long transactions = Math.min(
                 next.last().zxid() - cursor.last().zxid(),
                 Zxid.counter(next.last().zxid()));
-        backlogAt = next.last().zxid() + Math.ceilDiv(transactions * BACKLOG_BYTES, records.size());
+        backlogTransactions = Math.ceilDiv(transactions * BACKLOG_BYTES, records.size());
         cursor = next;
         archived = Optional.of(next.last());
         caughtUpAt = next.last().time();

@@ -113,6 +113,19 @@ final class ArchivingIT {
     }
 
     @Test
+    void halfAFileIsShippedEarly_alsoAfterAPeriodWithoutWrites() throws Exception {
+        leader.useZnodesOf(900_000);
+        leader.write();
+        work();
+        work();
+
+        for (int i = 0; i < 3; i++) {
+            leader.write();
+        }
+        assertThat(shipper.hasBacklog()).isTrue();
+    }
+
+    @Test
     void theNextLeaderContinues_alsoIfTheFormerStillWrites() throws Exception {
         LogShipper former = shipper;
         leader.write();

@@ -45,8 +45,9 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
     private record Candidate(Target target, Ensemble ensemble, Optional<Archive> archive) {
 
         Turn turn(Workload workload) throws Exception {
+            Instant start = Instant.now();
             ensemble.send(workload, LEAD_IN);
-            return new Turn(ensemble.send(workload, TURN), archive.isPresent() ? lag(archive.get()) : 0);
+            return new Turn(ensemble.send(workload, TURN), archive.isPresent() ? lag(archive.get(), start) : 0);
         }
 
         /**
@@ -63,12 +64,14 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
         }
 
         /** A backup that falls behind would look cheap. */
-        private static double lag(Archive archive) throws IOException {
+        private static double lag(Archive archive, Instant firstWrite) throws IOException {
             Instant newest = archive.files(archive.newestTimeline().orElseThrow())
                     .head()
                     .orElseThrow()
                     .time();
-            return Duration.between(newest, Instant.now()).toMillis() / 1e3;
+            return Duration.between(newest.isAfter(firstWrite) ? newest : firstWrite, Instant.now())
+                            .toMillis()
+                    / 1e3;
         }
     }
 
@@ -83,8 +86,8 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
                 Writes of 1 KiB saturate the processors, which three members share with the clients and the target. The
                 backup is encrypted. Each of %d runs starts an ensemble for each target and one without a backup, warms them
                 up, and gives each %d turns of %d ms. A run compares the mean of the writes and the median of the p99. Ratios
-                are means of the runs, with their standard error. The lag is measured at the end of each turn:
-                median and worst. The S3 endpoint discards the files, and runs only while a processor
+                are means of the runs, with their standard error. The lag is the mean at the end of
+                the turns. The S3 endpoint discards the files, and runs only while a processor
                 is idle. The daily verification is off.
 
                 """.formatted(runs, TURNS, TURN.toMillis()) + report.table();

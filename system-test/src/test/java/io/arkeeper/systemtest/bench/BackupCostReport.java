@@ -25,7 +25,7 @@ final class BackupCostReport {
         }
     }
 
-    /** @param lag the age of the newest archived transaction afterwards, in seconds */
+    /** @param lag how far the backup is behind afterwards, in seconds */
     record Turn(Round round, double lag) {}
 
     private final Map<String, List<Map<Target, List<Turn>>>> runsByData = new TreeMap<>();
@@ -45,15 +45,13 @@ final class BackupCostReport {
                     writes(turns(runs, Target.NONE)),
                     p99(turns(runs, Target.NONE))));
             for (Target target : EnumSet.complementOf(EnumSet.of(Target.NONE))) {
-                Figures lag = Figures.of(turns(runs, target), Turn::lag);
                 table.append(String.format(
                         Locale.ROOT,
-                        "| | %s | %s | %s | %.1f s, %.1f s |%n",
+                        "| | %s | %s | %s | %.2f s |%n",
                         target.label,
                         ratio(runs, target, BackupCostReport::writes),
                         ratio(runs, target, BackupCostReport::p99),
-                        lag.median(),
-                        lag.worst()));
+                        Figures.of(turns(runs, target), Turn::lag).mean()));
             }
         });
         return table.toString();

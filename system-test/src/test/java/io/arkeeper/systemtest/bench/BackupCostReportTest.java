@@ -19,8 +19,8 @@ final class BackupCostReportTest {
         assertThat(report.table().lines())
                 .contains(
                         "| JSON | none | 200 a second | 20 ms | |",
-                        "| | folder on the disk of the logs | 1.000 ± 0.000 | 1.000 ± 0.000 | 0.0 s, 0.0 s |",
-                        "| | S3 with TLS | 0.900 ± 0.100 | 1.000 ± 0.000 | 0.0 s, 3.0 s |");
+                        "| | folder on the disk of the logs | 1.000 ± 0.000 | 1.000 ± 0.000 | 0.00 s |",
+                        "| | S3 with TLS | 0.900 ± 0.100 | 1.000 ± 0.000 | 0.67 s |");
     }
 
     private static Map<Target, List<Turn>> run(Turn usual, Turn lastOfS3) {

@@ -40,6 +40,7 @@ final class JavaRuntime {
             "jdk.management",
             "jdk.management.agent", // remote JMX, if configured
             "jdk.naming.dns",
+            "jdk.net", // HttpCore names its socket options
             "jdk.security.auth",
             "jdk.security.jgss",
             "jdk.unsupported"); // netty's Unsafe

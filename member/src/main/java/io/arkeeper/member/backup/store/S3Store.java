@@ -72,8 +72,8 @@ public final class S3Store implements ObjectStore {
     }
 
     /**
-     * SHA-256 and MD5 take longer than the rest of an upload. TLS protects the body, so a CRC is enough there. Every
-     * server accepts the two digests.
+     * SHA-256 and MD5 take longer than the rest of an upload. TLS protects the body, so a CRC is enough there. The
+     * signature adds the SHA-256 unless the payload is unsigned.
      */
     private Map<String, String> checksums(ByteBuffer content, boolean withDigests) {
         Base64.Encoder base64 = Base64.getEncoder();

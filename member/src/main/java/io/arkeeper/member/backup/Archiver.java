@@ -80,10 +80,10 @@ public final class Archiver implements AutoCloseable {
             LogShipper shipper = duty.get().shipper();
             Optional<TimelineFiles> before = shipper.timeline();
             boolean failed = shipping.problem().isPresent();
-            if (shipper.hasBacklog()) {
-                shipping.dueIn(Duration.ZERO);
-            }
             shipping.runIfDue(shipper::ship);
+            if (shipper.hasFullFile()) {
+                shipping.run(shipper::shipFullFiles); // early, because many files at once would delay writes
+            }
             if (!shipper.timeline().equals(before)
                     || (failed && shipping.problem().isEmpty())) {
                 upkeep.restartIn(Duration.ZERO);

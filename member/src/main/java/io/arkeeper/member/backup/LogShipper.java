@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +28,6 @@ final class LogShipper {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogShipper.class);
     private static final int PIECES_IN_FOLDER = 1000; // one page of ListObjectsV2
-    private static final long BACKLOG_BYTES = TimelineFiles.FILE_BYTES / 2;
     private static final Duration TO_REACH_THE_LOG =
             Duration.ofMinutes(1); // followers can commit before the leader logs
 
@@ -42,8 +42,8 @@ final class LogShipper {
     private volatile Optional<TimelineFiles> timeline = Optional.empty();
     private volatile Optional<Position> archived = Optional.empty();
     private volatile Instant caughtUpAt;
-    private volatile long backlogAt = Long.MAX_VALUE; // a zxid
-    private long backlogTransactions = BACKLOG_BYTES / 1024; // a guess until the first file
+    private volatile long fullFileAt = Long.MAX_VALUE; // a zxid
+    private long transactionsInFile = TimelineFiles.FILE_BYTES / 1024; // a guess until the first file
     private Optional<Instant> stuckSince = Optional.empty();
     private LogTail.Cursor cursor; // set with the timeline
     private long folder;
@@ -60,37 +60,42 @@ final class LogShipper {
 
     /** Archives what is committed and logged now. */
     synchronized void ship() throws IOException, InterruptedException {
-        backlogAt = Long.MAX_VALUE; // a target that fails is asked only once a period
+        shipWhileWaiting(() -> 1);
+    }
+
+    /** Whether a full file waits, judged by the size of the last transactions. */
+    boolean hasFullFile() {
+        return term.committed() >= fullFileAt;
+    }
+
+    /** Leaves the rest for later, because each file costs processor time and a request, whatever its size. */
+    synchronized void shipFullFiles() throws IOException, InterruptedException {
+        shipWhileWaiting(() -> transactionsInFile);
+    }
+
+    /** @param least how many transactions must wait for another file to be written */
+    private void shipWhileWaiting(LongSupplier least) throws IOException, InterruptedException {
+        fullFileAt = Long.MAX_VALUE; // a target that fails is asked only once a period
         if (timeline.isEmpty()) {
             resume();
         }
         long committed = term.committed();
-        shipUpTo(committed);
-        backlogAt = committed + backlogTransactions;
-    }
-
-    private void shipUpTo(long committed) throws IOException, InterruptedException {
         Instant now = clock.instant();
-        while (cursor.last().zxid() < committed) {
+        while (committed - cursor.last().zxid() >= least.getAsLong()) {
             records.reset();
             Optional<LogTail.Cursor> next = log.read(cursor, committed, records, TimelineFiles.FILE_BYTES);
             if (next.isEmpty() || (records.size() == 0 && isStuck(committed, now))) {
                 begin();
             } else if (records.size() == 0) {
-                return;
+                break;
             } else {
                 store(next.get());
             }
         }
-        caughtUpAt = now;
-    }
-
-    /**
-     * Whether about half a file waits, judged by the size of the last transactions. It is shipped early, because many
-     * files at once would delay writes.
-     */
-    boolean hasBacklog() {
-        return term.committed() >= backlogAt;
+        if (cursor.last().zxid() >= committed) {
+            caughtUpAt = now;
+        }
+        fullFileAt = cursor.last().zxid() + transactionsInFile;
     }
 
     /** Whether a committed transaction cannot be read, because the log is damaged. */
@@ -111,7 +116,7 @@ final class LogShipper {
         long transactions = Math.min(
                 next.last().zxid() - cursor.last().zxid(),
                 Zxid.counter(next.last().zxid()));
-        backlogTransactions = Math.ceilDiv(transactions * BACKLOG_BYTES, records.size());
+        transactionsInFile = Math.ceilDiv(transactions * TimelineFiles.FILE_BYTES, records.size());
         cursor = next;
         archived = Optional.of(next.last());
         caughtUpAt = next.last().time();

@@ -27,10 +27,14 @@ final class RepeatedTask {
     }
 
     void runIfDue(Work work) throws InterruptedException {
-        if (System.nanoTime() - dueAt < 0) {
-            return;
+        if (System.nanoTime() - dueAt >= 0) {
+            dueIn(period);
+            run(work);
         }
-        dueIn(period);
+    }
+
+    /** Does not change when the task is due. */
+    void run(Work work) throws InterruptedException {
         try {
             work.run();
             problem.ifPresent(_ -> LOG.info("{} works again", name));

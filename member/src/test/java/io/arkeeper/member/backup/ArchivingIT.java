@@ -95,34 +95,58 @@ final class ArchivingIT {
     }
 
     @Test
-    void halfAFileIsShippedEarly_butNotToATargetThatHasJustFailed() throws Exception {
-        leader.useZnodesOf(900_000);
-        leader.write();
-        work();
+    void aFullFileIsShippedEarly_butNotToATargetThatHasJustFailed() throws Exception {
+        shipOneFifthOfAFile();
 
-        leader.write();
-        leader.write();
-        assertThat(shipper.hasBacklog()).isFalse();
-        leader.write();
-        assertThat(shipper.hasBacklog()).isTrue();
+        write(4);
+        assertThat(shipper.hasFullFile()).isFalse();
+        write(1);
+        assertThat(shipper.hasFullFile()).isTrue();
 
         Files.move(root.resolve("target"), root.resolve("away"));
         Files.createFile(root.resolve("target"));
-        assertThatThrownBy(shipper::ship).isInstanceOf(IOException.class);
-        assertThat(shipper.hasBacklog()).isFalse();
+        assertThatThrownBy(shipper::shipFullFiles).isInstanceOf(IOException.class);
+        assertThat(shipper.hasFullFile()).isFalse();
     }
 
     @Test
-    void halfAFileIsShippedEarly_alsoAfterAPeriodWithoutWrites() throws Exception {
+    void aFullFileIsShippedEarly_alsoAfterAPeriodWithoutWrites() throws Exception {
+        shipOneFifthOfAFile();
+        work();
+
+        write(5);
+        assertThat(shipper.hasFullFile()).isTrue();
+    }
+
+    @Test
+    void transactionsBehindTheFullFilesWait_andCountAsLag() throws Exception {
+        shipOneFifthOfAFile();
+        int before = files("/log/").size();
+
+        write(12);
+        shipper.shipFullFiles();
+        assertThat(files("/log/")).hasSize(before + 2);
+        assertThat(shipper.archived().orElseThrow().zxid()).isEqualTo(leader.committed() - 2);
+        assertThat(shipper.lag()).isPositive();
+        assertThat(shipper.hasFullFile()).isFalse();
+
+        write(3);
+        assertThat(shipper.hasFullFile()).isTrue();
+        write(1);
+        shipper.ship();
+        assertComplete(1);
+    }
+
+    private void shipOneFifthOfAFile() throws Exception {
         leader.useZnodesOf(900_000);
         leader.write();
         work();
-        work();
+    }
 
-        for (int i = 0; i < 3; i++) {
+    private void write(int transactions) throws Exception {
+        for (int i = 0; i < transactions; i++) {
             leader.write();
         }
-        assertThat(shipper.hasBacklog()).isTrue();
     }
 
     @Test

@@ -33,10 +33,11 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
     private static final int SUBNET = 215; // and the next three
     private static final int SESSIONS = 21; // as many at each member, whichever leads
     // Many short turns, because the speed of a shared machine changes by a tenth from one second to the next.
-    private static final int TURNS = 50;
+    private static final int TURNS = 100;
     private static final Duration TURN = Duration.ofMillis(500);
     private static final Duration WARM_UP_TURN = Duration.ofSeconds(2);
     private static final int WARM_UP_TURNS = 14; // for each kind of data
+    private static final int WARM_UP_TURNS_FOR_SNAPSHOT = 4;
     // A turn then begins with as much to archive as it leaves.
     private static final Duration LEAD_IN = Duration.ofMillis(250);
     private static final Map<String, Workload> DATA = new TreeMap<>(Map.of(
@@ -51,10 +52,13 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
         }
 
         /**
-         * Sessions come and go, as in any ensemble. Otherwise the session of the next snapshot is the first that the
-         * compiled code meets, and only members with a backup compile it all again.
+         * Sessions come and go, and the backup takes snapshots. The first of each makes a member compile its busiest code
+         * again, which happens once in its life.
          */
-        void warmUp(Workload workload) throws Exception {
+        void warmUp(Workload workload, int turn) throws Exception {
+            if (archive.isPresent() && turn % WARM_UP_TURNS_FOR_SNAPSHOT == 0) {
+                ensemble.requestSnapshot();
+            }
             for (int member = 0; member < Ensemble.SERVERS; member++) {
                 try (ZooKeeper client = ensemble.connect(IntStream.of(member))) {
                     client.multi(List.of(Op.check("/", -1)));
@@ -85,10 +89,10 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
         return """
                 Writes of 1 KiB saturate the processors, which three members share with the clients and the target. The
                 backup is encrypted. Each of %d runs starts an ensemble for each target and one without a backup, warms them
-                up, and gives each %d turns of %d ms. A run compares the mean of the writes and the median of the p99. Ratios
+                up with writes and snapshots, and gives each %d turns of %d ms. A run compares the mean of the writes and the median of the p99. Ratios
                 are means of the runs, with their standard error. The lag is the mean at the end of
-                the turns. The S3 endpoint discards the files, and runs only while a processor
-                is idle. The daily verification is off.
+                the turns. The S3 endpoint discards the files; its processor time
+                counts, although it has the lowest priority. The daily verification is off.
 
                 """.formatted(runs, TURNS, TURN.toMillis()) + report.table();
     }
@@ -99,14 +103,17 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
             for (Target target : shuffled(List.of(Target.values()), random)) {
                 all.add(start(target, bucket));
             }
-            for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
+            for (int turn = 1; turn <= WARM_UP_TURNS; turn++) {
                 for (Workload workload : DATA.values()) {
                     for (Candidate each : all) {
-                        each.warmUp(workload);
+                        each.warmUp(workload, turn);
                     }
                 }
             }
             for (var data : DATA.entrySet()) {
+                for (Candidate each : all) {
+                    each.ensemble().purge();
+                }
                 report.add(data.getKey(), turns(all, data.getValue(), random));
             }
         } finally {

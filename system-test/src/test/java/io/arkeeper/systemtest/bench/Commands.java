@@ -2,6 +2,7 @@ package io.arkeeper.systemtest.bench;
 
 import io.arkeeper.cli.MemberTraining;
 import io.arkeeper.cli.local.MemberDistribution;
+import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.testing.ClientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,6 +163,12 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         builder.environment().put("ARKEEPER_BIND_ADDRESS", address(subnet, ordinal));
         builder.environment().putAll(more);
         return builder;
+    }
+
+    /** Does what a member's hourly purge does. */
+    void purgeMember(int ordinal) throws IOException {
+        Path volume = work.resolve("m" + ordinal).resolve("data");
+        EmbeddedServer.purge(volume.resolve("log"), volume.resolve("data"), 3);
     }
 
     void deleteData() throws IOException {

@@ -22,8 +22,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /**
- * An S3 endpoint with TLS that keeps only the names of files. A real server has processors of its own, so this one runs
- * only while a processor is idle.
+ * An S3 endpoint with TLS that keeps only the names of files. A real server has processors of its own, so this one has
+ * the lowest priority.
  */
 final class DiscardingBucket implements AutoCloseable {
     private static final String BUCKET = "/backups/";

@@ -127,6 +127,23 @@ final class Ensemble implements AutoCloseable {
         return servers.stream().mapToDouble(Server::processorSeconds).sum();
     }
 
+    /** For members with a backup. */
+    void requestSnapshot() throws IOException, InterruptedException {
+        for (Server server : servers) {
+            if (server.requestSnapshot()) {
+                return;
+            }
+        }
+        throw new IOException("no member of %s takes a snapshot".formatted(this));
+    }
+
+    /** Deletes the members' old snapshots and logs. */
+    void purge() throws IOException {
+        for (int ordinal = 0; ordinal < SERVERS; ordinal++) {
+            commands.purgeMember(ordinal);
+        }
+    }
+
     /** Stops all servers at once, and starts them again once the last one has ended. */
     void restart() throws IOException, InterruptedException {
         servers.forEach(server -> server.process().destroy());

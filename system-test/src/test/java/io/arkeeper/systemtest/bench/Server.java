@@ -1,10 +1,17 @@
 package io.arkeeper.systemtest.bench;
 
+import static java.net.HttpURLConnection.HTTP_ACCEPTED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.Ports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +65,17 @@ record Server(Process process, String address, long startedNanos) implements Aut
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         } catch (IOException e) {
             return ""; // not listening yet
+        }
+    }
+
+    /** Whether this member has accepted the request for a snapshot of its backup; only a leader does. */
+    boolean requestSnapshot() throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://%s:%d/backup".formatted(address, Ports.DEFAULT.control())))
+                .POST(BodyPublishers.ofString("snapshot"))
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(request, BodyHandlers.discarding()).statusCode() == HTTP_ACCEPTED;
         }
     }
 

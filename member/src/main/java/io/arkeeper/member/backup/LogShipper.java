@@ -73,15 +73,15 @@ final class LogShipper {
         shipWhileWaiting(() -> transactionsInFile);
     }
 
-    /** @param least how many transactions must wait for another file to be written */
-    private void shipWhileWaiting(LongSupplier least) throws IOException, InterruptedException {
+    /** @param leastTransactions how many must wait for another file to be written */
+    private void shipWhileWaiting(LongSupplier leastTransactions) throws IOException, InterruptedException {
         fullFileAt = Long.MAX_VALUE; // a target that fails is asked only once a period
         if (timeline.isEmpty()) {
             resume();
         }
         long committed = term.committed();
         Instant now = clock.instant();
-        while (committed - cursor.last().zxid() >= least.getAsLong()) {
+        while (committed - cursor.last().zxid() >= leastTransactions.getAsLong()) {
             records.reset();
             Optional<LogTail.Cursor> next = log.read(cursor, committed, records, TimelineFiles.FILE_BYTES);
             if (next.isEmpty() || (records.size() == 0 && isStuck(committed, now))) {

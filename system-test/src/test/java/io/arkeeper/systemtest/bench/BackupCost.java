@@ -37,7 +37,7 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
     private static final Duration TURN = Duration.ofMillis(500);
     private static final Duration WARM_UP_TURN = Duration.ofSeconds(2);
     private static final int WARM_UP_TURNS = 14; // for each kind of data
-    private static final int WARM_UP_TURNS_FOR_SNAPSHOT = 4;
+    private static final int WARM_UP_TURNS_BETWEEN_SNAPSHOTS = 4;
     // A turn then begins with as much to archive as it leaves.
     private static final Duration LEAD_IN = Duration.ofMillis(250);
     private static final Map<String, Workload> DATA = new TreeMap<>(Map.of(
@@ -56,7 +56,7 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
          * again, which happens once in its life.
          */
         void warmUp(Workload workload, int turn) throws Exception {
-            if (archive.isPresent() && turn % WARM_UP_TURNS_FOR_SNAPSHOT == 0) {
+            if (archive.isPresent() && turn % WARM_UP_TURNS_BETWEEN_SNAPSHOTS == 0) {
                 ensemble.requestSnapshot();
             }
             for (int member = 0; member < Ensemble.SERVERS; member++) {
@@ -88,11 +88,11 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
         }
         return """
                 Writes of 1 KiB saturate the processors, which three members share with the clients and the target. The
-                backup is encrypted. Each of %d runs starts an ensemble for each target and one without a backup, warms them
-                up with writes and snapshots, and gives each %d turns of %d ms. A run compares the mean of the writes and the median of the p99. Ratios
-                are means of the runs, with their standard error. The lag is the mean at the end of
-                the turns. The S3 endpoint discards the files; its processor time
-                counts, although it has the lowest priority. The daily verification is off.
+                backup is encrypted. Each of %d runs starts an ensemble for each target and one without a backup, warms
+                them up with writes and snapshots, and gives each %d turns of %d ms. A run compares the mean of the
+                writes and the median of the p99. Ratios are means of the runs, with their standard error. The lag is
+                the mean at the end of the turns. The S3 endpoint discards the files; its processor time counts,
+                although it has the lowest priority. The daily verification is off.
 
                 """.formatted(runs, TURNS, TURN.toMillis()) + report.table();
     }

@@ -2,10 +2,10 @@ package io.arkeeper.member.database;
 
 import io.arkeeper.core.backup.Position;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.Adler32;
 
 /** Reads records in the format of {@link LogReader} one after another, without parsing their transactions. */
@@ -16,21 +16,24 @@ public final class LogRecords {
     private static final int SHORTEST = 32; // a TxnHeader
     private static final int RECORD_END = 0x42;
     private static final int READ_BYTES = 128 << 10; // stays in the processor's cache
+    // Outside the heap, so that the kernel fills it without a second copy.
+    private static final ThreadLocal<ByteBuffer> WINDOW =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(READ_BYTES));
 
-    private final InputStream in;
+    private final Optional<FileChannel> file;
     private final Adler32 sum = new Adler32();
     private ByteBuffer buffer;
     private int start; // of the present record
     private int size;
 
-    /** @param in knows how many bytes are available; it is read ahead */
-    LogRecords(InputStream in) {
-        this.in = in;
-        this.buffer = ByteBuffer.allocate(READ_BYTES).limit(0);
+    /** Reads ahead from the file's position. It is valid until this thread reads the records of another file. */
+    LogRecords(FileChannel file) {
+        this.file = Optional.of(file);
+        this.buffer = WINDOW.get().limit(0);
     }
 
     public LogRecords(byte[] records) {
-        this.in = InputStream.nullInputStream();
+        this.file = Optional.empty();
         this.buffer = ByteBuffer.wrap(records);
     }
 
@@ -49,24 +52,32 @@ public final class LogRecords {
         }
         size = PREFIX_BYTES + length + 1;
         sum.reset();
-        sum.update(buffer.array(), start + PREFIX_BYTES, length);
+        int limit = buffer.limit(); // a slice for each record would take as long as its sum
+        sum.update(buffer.limit(start + PREFIX_BYTES + length).position(start + PREFIX_BYTES));
+        buffer.limit(limit);
         return sum.getValue() == buffer.getLong(start);
     }
 
     /** Whether the buffer has this many bytes of the present record, if necessary after it was filled again. */
     private boolean has(long bytes) throws IOException {
-        int present = buffer.limit() - start;
-        if (bytes <= present) {
-            return true;
-        }
-        if (bytes - present > in.available()) {
+        return bytes <= buffer.limit() - start || (file.isPresent() && fill(file.get(), bytes));
+    }
+
+    private boolean fill(FileChannel from, long bytes) throws IOException {
+        buffer.position(start);
+        if (bytes <= buffer.capacity()) {
+            buffer.compact();
+        } else if (bytes - buffer.remaining() <= from.size() - from.position()) {
+            buffer = ByteBuffer.allocate(Math.toIntExact(bytes)).put(buffer);
+        } else {
             return false;
         }
-        byte[] next = bytes > buffer.capacity() ? new byte[Math.toIntExact(bytes)] : buffer.array();
-        System.arraycopy(buffer.array(), start, next, 0, present);
-        buffer = ByteBuffer.wrap(next, 0, present + in.readNBytes(next, present, next.length - present));
         start = 0;
-        return bytes <= buffer.limit();
+        int read;
+        do {
+            read = from.read(buffer);
+        } while (read > 0 && buffer.position() < bytes);
+        return bytes <= buffer.flip().limit();
     }
 
     public Position position() {
@@ -79,10 +90,12 @@ public final class LogRecords {
     }
 
     void copyTo(ByteSink out) {
-        out.write(buffer.array(), start, size);
+        out.write(buffer, start, size);
     }
 
     byte[] transaction() {
-        return Arrays.copyOfRange(buffer.array(), start + PREFIX_BYTES, start + size - 1);
+        byte[] transaction = new byte[size - PREFIX_BYTES - 1];
+        buffer.get(start + PREFIX_BYTES, transaction);
+        return transaction;
     }
 }

@@ -3,8 +3,6 @@ package io.arkeeper.member.database;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +39,7 @@ public record LogTail(Path snapshots, Path logs) {
         }
         Cursor start = after(archived);
         if (start.file() >= 0) {
-            try (InputStream in = open(start.file(), HEADER_BYTES)) {
+            try (FileChannel in = open(start.file(), HEADER_BYTES)) {
                 LogRecords records = new LogRecords(in);
                 for (long offset = HEADER_BYTES; records.next(); offset += records.size()) {
                     if (records.position().zxid() == archived.zxid()) {
@@ -72,7 +70,7 @@ public record LogTail(Path snapshots, Path logs) {
         Cursor at = from;
         for (long file : files.tailSet(from.file(), true)) {
             long offset = file == from.file() ? from.offset() : HEADER_BYTES;
-            try (InputStream in = open(file, offset)) {
+            try (FileChannel in = open(file, offset)) {
                 for (LogRecords records = new LogRecords(in); records.next(); ) {
                     Position next = records.position();
                     offset += records.size();
@@ -99,9 +97,8 @@ public record LogTail(Path snapshots, Path logs) {
                 .orElse(-1L);
     }
 
-    private InputStream open(long file, long offset) throws IOException {
-        return Channels.newInputStream(
-                FileChannel.open(logs.resolve(Util.makeLogName(file))).position(offset));
+    private FileChannel open(long file, long offset) throws IOException {
+        return FileChannel.open(logs.resolve(Util.makeLogName(file))).position(offset);
     }
 
     private static NavigableSet<Long> zxids(Path directory, String prefix) throws IOException {

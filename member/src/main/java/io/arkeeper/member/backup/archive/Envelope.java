@@ -33,7 +33,7 @@ final class Envelope {
     private static final int SALT_BYTES = 16;
     private static final int BLOCK_BYTES = 32 << 10;
     private static final int LONGEST_BLOCK = BLOCK_BYTES + BLOCK_BYTES / 6 + 64; // Snappy's worst case, tag and length
-    private static final int SAMPLE_DISTANCE = 16 * BLOCK_BYTES;
+    private static final int SAMPLE_DISTANCE = 32 * BLOCK_BYTES;
     private static final boolean HAS_SNAPPY = hasSnappy();
     // Kept, because large arrays cause garbage collections. One for each thread, so that no upload waits for another.
     private static final ThreadLocal<ByteBuffer> SEALED = ThreadLocal.withInitial(() -> ByteBuffer.allocate(0));

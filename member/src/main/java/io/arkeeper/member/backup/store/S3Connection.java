@@ -34,11 +34,12 @@ final class S3Connection implements AutoCloseable {
 
     private static final int MILLIS_TO_CONNECT = 5000;
     private static final Duration LONGEST_IDLE = Duration.ofSeconds(15); // firewalls forget connections silently
-    private static final int STEP_BYTES = 128 << 10;
+    private static final int STEP_BYTES = 32 << 10;
 
     private final SocketChannel channel = SocketChannel.open();
     private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(Http1Config.DEFAULT);
     private final byte[] step = new byte[STEP_BYTES];
+    private final BatchingSocket streams;
     private long usedAt = System.nanoTime();
 
     /** @param tls empty for plain HTTP */
@@ -48,10 +49,11 @@ final class S3Connection implements AutoCloseable {
             Socket plain = channel.socket();
             plain.connect(new InetSocketAddress(uri.getHost(), port), MILLIS_TO_CONNECT);
             plain.setTcpNoDelay(true);
+            streams = new BatchingSocket(plain);
             if (tls.isPresent()) {
-                http.bind(secured(plain, uri.getHost(), tls.get()), plain);
+                http.bind(secured(uri.getHost(), port, tls.get()), plain);
             } else {
-                http.bind(plain);
+                http.bind(streams);
             }
         } catch (IOException e) {
             close();
@@ -59,8 +61,8 @@ final class S3Connection implements AutoCloseable {
         }
     }
 
-    private static SSLSocket secured(Socket plain, String host, SSLContext tls) throws IOException {
-        SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+    private SSLSocket secured(String host, int port, SSLContext tls) throws IOException {
+        SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(streams, host, port, true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
@@ -138,7 +140,8 @@ final class S3Connection implements AutoCloseable {
         message.addHeader(HttpHeaders.USER_AGENT, "arkeeper");
         request.body().ifPresent(body -> {
             message.addHeader(HttpHeaders.CONTENT_LENGTH, body.remaining());
-            message.setEntity(new EntityTemplate(body.remaining(), null, null, out -> write(body.slice(), out)));
+            message.setEntity(new EntityTemplate(
+                    body.remaining(), null, null, out -> streams.inBatches(() -> write(body.slice(), out))));
         });
         return message;
     }

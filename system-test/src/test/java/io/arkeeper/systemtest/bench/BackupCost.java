@@ -33,10 +33,11 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
     private static final int SUBNET = 215; // and the next three
     private static final int SESSIONS = 21; // as many at each member, whichever leads
     // Many short turns, because the speed of a shared machine changes by a tenth from one second to the next.
-    private static final int TURNS = 100;
+    private static final int TURNS = 80;
     private static final Duration TURN = Duration.ofMillis(500);
     private static final Duration WARM_UP_TURN = Duration.ofSeconds(2);
-    private static final int WARM_UP_TURNS = 14; // for each kind of data
+    // For each kind of data. After half as many, the members' compilers still take more time than the backup.
+    private static final int WARM_UP_TURNS = 28;
     private static final int WARM_UP_TURNS_BETWEEN_SNAPSHOTS = 4;
     // A turn then begins with as much to archive as it leaves.
     private static final Duration LEAD_IN = Duration.ofMillis(250);
@@ -91,8 +92,8 @@ record BackupCost(Path home, Path disk, Path memory, Path keys) {
                 backup is encrypted. Each of %d runs starts an ensemble for each target and one without a backup, warms
                 them up with writes and snapshots, and gives each %d turns of %d ms. A run compares the mean of the
                 writes and the median of the p99. Ratios are means of the runs, with their standard error. The lag is
-                the mean at the end of the turns. The S3 endpoint discards the files; its processor time counts,
-                although it has the lowest priority. The daily verification is off.
+                the mean at the end of the turns. The S3 endpoint discards the files without decrypting them; its processor
+                time counts, although it has the lowest priority. The daily verification is off.
 
                 """.formatted(runs, TURNS, TURN.toMillis()) + report.table();
     }

@@ -5,7 +5,7 @@
 
     <groupId>io.arkeeper</groupId>
     <artifactId>arkeeper</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <packaging>pom</packaging>
     <name>Arkeeper</name>
     <description>Highly available Apache ZooKeeper on Kubernetes, for places the internet does not reach.</description>
@@ -41,13 +41,13 @@
         <test.processes>1</test.processes>
         <test.java/>
 
-        <version.zookeeper>3.9.6</version.zookeeper>
+        <version.zookeeper>3.10.0</version.zookeeper>
         <version.slf4j>2.0.17</version.slf4j>
         <version.logback>1.5.21</version.logback>
         <version.jackson-jr>2.20.0</version.jackson-jr>
         <version.dropwizard-metrics>4.1.12.1</version.dropwizard-metrics>
-        <version.netty-of-zookeeper>4.1.137.Final</version.netty-of-zookeeper>
-        <version.servlet-api>3.1.0</version.servlet-api>
+        <version.netty-of-zookeeper>4.1.138.Final</version.netty-of-zookeeper>
+        <version.servlet-api>6.0.0</version.servlet-api>
         <version.commons-cli>1.5.0</version.commons-cli>
         <version.snappy>1.1.10.5</version.snappy>
         <version.httpcore>5.4.4</version.httpcore>
@@ -169,8 +169,13 @@
                 <version>${version.netty-of-zookeeper}</version>
             </dependency>
             <dependency>
-                <groupId>javax.servlet</groupId>
-                <artifactId>javax.servlet-api</artifactId>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-handler</artifactId>
+                <version>${version.netty-of-zookeeper}</version>
+            </dependency>
+            <dependency>
+                <groupId>jakarta.servlet</groupId>
+                <artifactId>jakarta.servlet-api</artifactId>
                 <version>${version.servlet-api}</version>
             </dependency>
             <dependency>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.arkeeper</groupId>
         <artifactId>arkeeper</artifactId>
-        <version>0.1.0</version>
+        <version>0.2.0</version>
     </parent>
     <artifactId>arkeeper-member</artifactId>
     <name>Arkeeper member</name>
@@ -21,16 +21,9 @@
             <artifactId>zookeeper</artifactId>
             <exclusions>
                 <exclusion>
-                    <groupId>ch.qos.logback</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-                <exclusion>
-                    <groupId>io.netty</groupId>
-                    <artifactId>netty-tcnative-boringssl-static</artifactId>
-                </exclusion>
-                <exclusion>
-                    <groupId>io.netty</groupId>
-                    <artifactId>netty-transport-native-epoll</artifactId>
+                    <!-- Only for clients that find servers by SRV records. -->
+                    <groupId>dnsjava</groupId>
+                    <artifactId>dnsjava</artifactId>
                 </exclusion>
                 <exclusion>
                     <groupId>org.apache.yetus</groupId>
@@ -61,6 +54,11 @@
             <scope>runtime</scope>
         </dependency>
         <dependency>
+            <!-- Clients' TLS connections; ZooKeeper leaves it to its distribution. -->
+            <groupId>io.netty</groupId>
+            <artifactId>netty-handler</artifactId>
+        </dependency>
+        <dependency>
             <!-- ZooKeeper asks it whether there is a native library; without that it uses Java's own sockets. -->
             <groupId>io.netty</groupId>
             <artifactId>netty-transport-classes-epoll</artifactId>
@@ -84,8 +82,8 @@
         </dependency>
         <dependency>
             <!-- ZooKeeper's authentication providers name it in a method that only its AdminServer calls. -->
-            <groupId>javax.servlet</groupId>
-            <artifactId>javax.servlet-api</artifactId>
+            <groupId>jakarta.servlet</groupId>
+            <artifactId>jakarta.servlet-api</artifactId>
             <scope>provided</scope>
         </dependency>
         <dependency>

@@ -103,7 +103,7 @@ final class MemberIT {
                     .containsEntry("statefulSet", "zk")
                     .containsEntry("ordinal", 0)
                     .containsEntry("id", 1)
-                    .containsEntry("zookeeper", "3.9.6")
+                    .containsEntry("zookeeper", "3.10.0")
                     .containsEntry("state", "RUNNING")
                     .containsEntry("ready", true)
                     .containsEntry("reason", "leads 1 voter in epoch 1")

@@ -235,7 +235,7 @@ class ImageIT {
                     .last()
                     .asString()
                     .matches("Mode: (leader|follower)");
-            assertThat(containers.exec(0, "zkServer.sh", "version")).isEqualTo("Apache ZooKeeper, version 3.9.6\n");
+            assertThat(containers.exec(0, "zkServer.sh", "version")).isEqualTo("Apache ZooKeeper, version 3.10.0\n");
             assertThat(containers.exec(0, "zkOk.sh")).isEmpty();
             assertThat(containers.exec(0, "zkMetrics.sh")).contains("zk_znode_count\t");
             assertThat(containers.exec(0, "sh", "-c", "id; jcmd 1 VM.version; grep CapBnd /proc/1/status"))

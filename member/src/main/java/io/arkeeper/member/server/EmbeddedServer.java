@@ -124,7 +124,10 @@ public final class EmbeddedServer {
         }
         ProviderRegistry.initialize(); // with those of this file, whatever was asked for in this process before
         DatadirCleanupManager purge = new DatadirCleanupManager(
-                config.getDataDir(), config.getDataLogDir(), config.getSnapRetainCount(), config.getPurgeInterval());
+                config.getDataDir(),
+                config.getDataLogDir(),
+                config.getSnapRetainCount(),
+                config.getPurgeIntervalInMs());
         if (purges) {
             purge.start();
         }

@@ -87,14 +87,14 @@ final class LeaderLoopIT {
                  "ready":true,"disk":{"content":"DATA"},"leader":1,"epoch":1}
                 """;
         talks(1, body.formatted("test", 1, "3.8.4"));
-        talks(2, body.formatted("staging", 2, "3.9.6"));
+        talks(2, body.formatted("staging", 2, "3.10.0"));
         try (TestMember leader = TestMember.start(TestMember.settings(root, 0, 1));
                 LogLines log = log()) {
             awaitStep(leader, "settled", SETTLED);
 
             Files.writeString(root.resolve("config/ensemble.properties"), "servers=3\n");
 
-            String sentence = "zk-1 must not join: it runs ZooKeeper 3.8.4, which is too old for the leader's 3.9.6;"
+            String sentence = "zk-1 must not join: it runs ZooKeeper 3.8.4, which is too old for the leader's 3.10.0;"
                     + " bring all members to one image; zk-2 must not join: it is staging/zk-2";
             awaitStep(leader, "wait", sentence);
             awaitLine(log, sentence);

@@ -34,8 +34,20 @@ public record BackupSettings(
     private static final String REGION = "ARKEEPER_BACKUP_S3_REGION";
     private static final String VIRTUAL_HOSTED = "ARKEEPER_BACKUP_S3_VIRTUAL_HOSTED";
     private static final String SECRET = "ARKEEPER_BACKUP_S3_SECRET";
+    private static final String ENCRYPTION = "ARKEEPER_BACKUP_S3_ENCRYPTION";
+    private static final String KMS_KEY = "ARKEEPER_BACKUP_S3_KMS_KEY";
     static final Set<String> VARIABLES = Set.of(
-            TARGET, RETENTION_DAYS, SNAPSHOT_HOURS, VERIFY_HOURS, KEYS, ENDPOINT, REGION, VIRTUAL_HOSTED, SECRET);
+            TARGET,
+            RETENTION_DAYS,
+            SNAPSHOT_HOURS,
+            VERIFY_HOURS,
+            KEYS,
+            ENDPOINT,
+            REGION,
+            VIRTUAL_HOSTED,
+            SECRET,
+            ENCRYPTION,
+            KMS_KEY);
 
     /** @throws InvalidSetting where a variable cannot be used */
     public static BackupSettings read(Map<String, String> environment) {
@@ -49,7 +61,9 @@ public record BackupSettings(
                                 S3Settings.endpoint(given.getOrDefault(ENDPOINT, "")),
                                 given.getOrDefault(REGION, "us-east-1"),
                                 !Boolean.parseBoolean(given.get(VIRTUAL_HOSTED)),
-                                Path.of(secret))),
+                                Path.of(secret),
+                                Optional.ofNullable(given.get(ENCRYPTION)),
+                                Optional.ofNullable(given.get(KMS_KEY)))),
                 Optional.ofNullable(given.get(KEYS)).map(Path::of),
                 Duration.ofDays(number(given, RETENTION_DAYS, 7, 1)),
                 new BackupSchedule(

@@ -1,17 +1,8 @@
 package io.arkeeper.member.backup.store;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.arkeeper.member.config.S3Settings;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
-import java.net.URI;
-import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Deque;
@@ -19,15 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Signed requests to one endpoint. It follows no redirect, uses no proxy, and has no credentials but the Secret's. */
 final class S3Client {
-
-    private static final int ATTEMPTS = 3;
-    private static final Duration BACK_OFF = Duration.ofMillis(100);
 
     /** The connections that were made with one {@code ca.crt}; the one that was used last comes first. */
     private record Pool(String authorities, Optional<SSLContext> tls, Deque<S3Connection> idle) {
@@ -52,13 +39,25 @@ final class S3Client {
     private final S3Settings settings;
     private final SecretText secret;
     private final Duration timeout;
+    private final Retries retries;
     private Optional<Pool> pool = Optional.empty();
+    private volatile boolean hasAnswered;
 
     /** @param timeout for a request with its whole response */
     S3Client(S3Settings settings, Duration timeout) {
+        this(settings, timeout, new Retries.Few());
+    }
+
+    private S3Client(S3Settings settings, Duration timeout, Retries retries) {
         this.settings = settings;
         this.secret = new SecretText(settings.secret());
         this.timeout = timeout;
+        this.retries = retries;
+    }
+
+    /** Another client, which repeats a request for as long as one may take. */
+    S3Client retrying(Consumer<String> say) {
+        return new S3Client(settings, timeout, new Retries.During(timeout, say));
     }
 
     boolean usesTls() {
@@ -68,63 +67,66 @@ final class S3Client {
     /** Repeats a request after a lost connection, and after the statuses for which S3 asks for that. */
     S3Response send(S3Request unsigned) throws IOException {
         Map<String, String> entries = secret.entries();
-        S3Request request = signed(unsigned, entries);
+        S3Request request = signed(unsigned, entries); // S3 accepts a signature for 15 minutes
         Pool connections = pool(entries.getOrDefault("ca.crt", ""));
-        for (int attempt = 1; ; attempt++) {
+        Attempts attempts = new Attempts();
+        while (true) {
             try {
-                S3Response response = exchange(connections, request);
-                if (!response.isTemporary() || attempt == ATTEMPTS) {
+                S3Response response = exchange(connections, request, retries.silence(attempts.number, timeout));
+                if (!response.isTemporary()
+                        || !attempts.awaitNext(settings.endpoint() + " answers HTTP " + response.summary(), false)) {
                     return response;
                 }
-            } catch (IOException e) {
+            } catch (ConnectionFailure e) {
                 connections.clear(); // a server that restarts closes them all
-                if (Thread.currentThread().isInterrupted()) {
-                    throw new IOException("the request to %s was interrupted".formatted(settings.endpoint()), e);
-                }
-                if (attempt == ATTEMPTS || e instanceof SocketTimeoutException) {
+                requireNoInterrupt();
+                if (e.kind() == ConnectionFailure.Kind.LASTING
+                        || !attempts.awaitNext(e.getMessage(), e.kind() == ConnectionFailure.Kind.TIMEOUT)) {
                     throw e;
                 }
             }
-            LockSupport.parkNanos(
-                    BACK_OFF.multipliedBy((long) attempt * attempt).toNanos());
         }
     }
 
-    private S3Response exchange(Pool connections, S3Request request) throws IOException {
+    /** The attempts of one request. */
+    private final class Attempts {
+
+        private int number = 1;
+        private long failedAt;
+
+        /** Whether another attempt follows. */
+        boolean awaitNext(String failure, boolean timedOut) throws IOException {
+            if (number == 1) {
+                failedAt = System.nanoTime();
+                if (retries instanceof Retries.During(Duration period, Consumer<String> say)) {
+                    say.accept("trying again for %d s: %s".formatted(period.toSeconds(), failure));
+                }
+            }
+            Optional<Duration> pause =
+                    retries.pauseAfter(number++, Duration.ofNanos(System.nanoTime() - failedAt), timedOut);
+            pause.ifPresent(time -> LockSupport.parkNanos(time.toNanos()));
+            requireNoInterrupt();
+            return pause.isPresent();
+        }
+    }
+
+    private void requireNoInterrupt() throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new IOException("the request to %s was interrupted".formatted(settings.endpoint()));
+        }
+    }
+
+    private S3Response exchange(Pool connections, S3Request request, Duration silence) throws IOException {
         Optional<S3Connection> idle = connections.take();
-        S3Connection connection = idle.isPresent() ? idle.get() : connect(request.uri(), connections.tls());
+        S3Connection connection =
+                idle.isPresent() ? idle.get() : new S3Connection(settings.endpoint(), request.uri(), connections.tls());
         try {
-            S3Response response = connection.exchange(request, timeout);
+            S3Response response = connection.exchange(request, timeout, silence);
             connections.idle().push(connection);
+            hasAnswered = true;
             return response;
-        } catch (SocketTimeoutException e) {
-            throw new SocketTimeoutException("%s did not answer within %d s; check the server's load and the network"
-                    .formatted(settings.endpoint(), timeout.toSeconds()));
         } catch (IOException e) {
-            throw new IOException(
-                    "the connection to %s was lost during a request; check the server and the network"
-                            .formatted(settings.endpoint()),
-                    e);
-        }
-    }
-
-    private S3Connection connect(URI uri, Optional<SSLContext> tls) throws IOException {
-        try {
-            return new S3Connection(uri, tls);
-        } catch (IOException e) {
-            String sentence =
-                    switch (e) {
-                        case SSLException _ ->
-                            "TLS with %s failed (%s); check the endpoint's name, and ca.crt in the Secret of backup.s3.existingSecret"
-                                    .formatted(settings.endpoint(), e.getMessage());
-                        case UnknownHostException _ ->
-                            "the name of %s does not resolve; check backup.s3.endpoint and DNS"
-                                    .formatted(settings.endpoint());
-                        default ->
-                            "%s cannot be reached; check backup.s3.endpoint, the server and the network policies"
-                                    .formatted(settings.endpoint());
-                    };
-            throw new IOException(sentence, e);
+            throw ConnectionFailure.inRequest(settings.endpoint(), e, silence, !usesTls() && !hasAnswered);
         }
     }
 
@@ -155,23 +157,9 @@ final class S3Client {
         return pool.orElseThrow();
     }
 
-    /** The image has no public CAs. */
     private SSLContext trusting(String authorities) throws IOException {
         try {
-            KeyStore trusted = KeyStore.getInstance("PKCS12");
-            trusted.load(null, null);
-            for (var authority : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(authorities.getBytes(UTF_8)))) {
-                trusted.setCertificateEntry("ca-" + trusted.size(), authority);
-            }
-            if (trusted.size() == 0) {
-                throw new CertificateException("no certificate");
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return S3Trust.OF_THIS_MACHINE.context(authorities);
         } catch (GeneralSecurityException e) {
             throw new IOException(
                     "the Secret of backup.s3.existingSecret has no usable ca.crt (%s); add the CA of %s as PEM"

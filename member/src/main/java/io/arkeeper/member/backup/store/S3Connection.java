@@ -42,14 +42,19 @@ final class S3Connection implements AutoCloseable {
     private final BatchingSocket streams;
     private long usedAt = System.nanoTime();
 
-    /** @param tls empty for plain HTTP */
-    S3Connection(URI uri, Optional<SSLContext> tls) throws IOException {
+    /**
+     * @param endpoint for messages; the host of the URI may have the bucket before it
+     * @param tls empty for plain HTTP
+     */
+    S3Connection(URI endpoint, URI uri, Optional<SSLContext> tls) throws IOException {
         int port = uri.getPort() >= 0 ? uri.getPort() : tls.map(_ -> 443).orElse(80);
+        boolean connected = false;
         try {
             Socket plain = channel.socket();
             plain.connect(new InetSocketAddress(uri.getHost(), port), MILLIS_TO_CONNECT);
             plain.setTcpNoDelay(true);
             streams = new BatchingSocket(plain);
+            connected = true;
             if (tls.isPresent()) {
                 http.bind(secured(uri.getHost(), port, tls.get()), plain);
             } else {
@@ -57,7 +62,7 @@ final class S3Connection implements AutoCloseable {
             }
         } catch (IOException e) {
             close();
-            throw e;
+            throw connected ? ConnectionFailure.inHandshake(endpoint, e) : ConnectionFailure.toConnect(endpoint, e);
         }
     }
 
@@ -68,7 +73,6 @@ final class S3Connection implements AutoCloseable {
         socket.setSSLParameters(parameters);
         socket.setSoTimeout(MILLIS_TO_CONNECT);
         socket.startHandshake();
-        socket.setSoTimeout(0);
         return socket;
     }
 
@@ -76,9 +80,10 @@ final class S3Connection implements AutoCloseable {
      * Closes the connection unless another request may follow.
      *
      * @param timeout for the request with its whole response; a socket's own timeout does not end a write
-     * @throws SocketTimeoutException after the timeout
+     * @param silence how long the server may send nothing
+     * @throws SocketTimeoutException after either time
      */
-    S3Response exchange(S3Request request, Duration timeout) throws IOException {
+    S3Response exchange(S3Request request, Duration timeout, Duration silence) throws IOException {
         CompletableFuture<Boolean> late =
                 new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
         CompletableFuture<Void> _ = late.thenAccept(isLate -> {
@@ -87,10 +92,13 @@ final class S3Connection implements AutoCloseable {
             }
         });
         try {
+            channel.socket().setSoTimeout(Math.toIntExact(silence.toMillis()));
             return exchange(message(request));
         } catch (IOException | HttpException e) {
             close();
-            throw late.getNow(false) ? new SocketTimeoutException() : new IOException(e);
+            throw late.getNow(false) || e instanceof SocketTimeoutException
+                    ? new SocketTimeoutException()
+                    : new IOException(e);
         } finally {
             late.complete(false);
             usedAt = System.nanoTime();

@@ -1,5 +1,7 @@
 package io.arkeeper.member.backup.store;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.arkeeper.core.backup.BackupTarget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,8 +16,10 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** A response of an S3 server, and what to do about an error. */
+/** A response of an S3 server. */
 final class S3Response {
+
+    private static final int LONGEST_MESSAGE = 600; // those of Amazon S3 name a user, a key and a policy
 
     private final int status;
     private final byte[] body;
@@ -58,33 +62,57 @@ final class S3Response {
 
     /** S3's error code, or empty. */
     String code() {
-        return xml().flatMap(xml -> texts(xml, "Code").findFirst())
-                .filter(code -> code.matches("[\\w.]{1,80}"))
-                .orElse("");
+        return error("Code").filter(code -> code.matches("[\\w.:]{1,80}")).orElse("");
+    }
+
+    /** S3's own explanation, as one short line. */
+    private Optional<String> message() {
+        return error("Message")
+                .map(text -> text.replaceAll("[\\p{C}\\s]+", " ").strip())
+                .filter(text -> !text.isEmpty())
+                .map(text -> text.length() > LONGEST_MESSAGE ? text.substring(0, LONGEST_MESSAGE) + "..." : text);
+    }
+
+    private Optional<String> error(String element) {
+        return xml().flatMap(xml -> texts(xml, element).findFirst());
+    }
+
+    boolean isTooLarge() {
+        return status == 413 || (status == 400 && code().matches("EntityTooLarge|MaxMessageLengthExceeded"));
+    }
+
+    boolean isAboutEncryption() {
+        return advice("").isAboutEncryption();
     }
 
     /** @param action the name of the request in a bucket policy */
     S3Response requireSuccess(BackupTarget target, String action) throws IOException {
         if (status / 100 != 2) {
-            throw new IOException("%s answers %s with HTTP %s; %s"
-                    .formatted(target, action, (status + " " + code()).strip(), advice(action)));
+            throw new IOException(failure(target, action, advice(action).text()));
         }
         return this;
     }
 
-    private String advice(String action) {
-        return switch (code()) {
-            case "NoSuchBucket" -> "create the bucket, or correct backup.target";
-            case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" ->
-                "correct the credentials in the Secret of backup.s3.existingSecret";
-            case "RequestTimeTooSkewed" -> "set the clocks of the node and the server";
-            case "AuthorizationHeaderMalformed", "PermanentRedirect", "TemporaryRedirect" ->
-                "set backup.s3.region and backup.s3.endpoint to those of the bucket";
-            case String code
-            when status == 507 || code.contains("Quota") ->
-                "it is full: give the bucket more room, or lower backup.retentionDays";
-            case String _ when status == 401 || status == 403 -> "allow %s for these credentials".formatted(action);
-            default -> "check backup.s3.endpoint and the server's log";
-        };
+    String failure(BackupTarget target, String action, String advice) {
+        return "%s answers %s with HTTP %s; %s%s"
+                .formatted(
+                        target,
+                        action,
+                        summary(),
+                        advice,
+                        message().map(" (the server says: \"%s\")"::formatted).orElse(""));
+    }
+
+    /** The status and the code. */
+    String summary() {
+        return (status + " " + code()).strip();
+    }
+
+    private S3Advice advice(String action) {
+        String code = code();
+        String said = code.isEmpty()
+                ? new String(body, 0, Math.min(body.length, LONGEST_MESSAGE), ISO_8859_1)
+                : message().orElse("");
+        return new S3Advice(status, code, said, action);
     }
 }

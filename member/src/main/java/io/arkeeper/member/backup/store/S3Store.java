@@ -14,6 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.w3c.dom.Document;
 
@@ -21,6 +24,7 @@ import org.w3c.dom.Document;
 public final class S3Store implements ObjectStore {
 
     private static final int FILES_WITH_DIGESTS = 1000; // after a refusal, which may have had another cause
+    private static final String PAGE_KEYS = "1000"; // the most that S3 gives; Alibaba OSS gives 100 unless it is asked
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
@@ -28,31 +32,57 @@ public final class S3Store implements ObjectStore {
     private static final int NOT_IMPLEMENTED = 501;
 
     private final BackupTarget.Bucket bucket;
+    private final S3Settings settings;
     private final String address;
     private final S3Client client;
+    private final S3Client reader;
+    private final SizeLimit limit = new SizeLimit();
     private final AtomicInteger filesWithDigests = new AtomicInteger();
     private volatile boolean hasConditionalWrites = true;
 
-    /** @param timeout for each request */
+    /** @param timeout for each request, and for the repetitions of {@link #withRepeatedReads} */
     public S3Store(BackupTarget.Bucket bucket, S3Settings settings, Duration timeout) {
+        this(bucket, settings, new S3Client(settings, timeout), UnaryOperator.identity());
+    }
+
+    private S3Store(
+            BackupTarget.Bucket bucket, S3Settings settings, S3Client client, UnaryOperator<S3Client> forReads) {
         this.bucket = bucket;
+        this.settings = settings;
         this.address = settings.address(bucket.name());
-        this.client = new S3Client(settings, timeout);
+        this.client = client;
+        this.reader = forReads.apply(client);
+    }
+
+    @Override
+    public ObjectStore withRepeatedReads(Consumer<String> say) {
+        return new S3Store(bucket, settings, client, writer -> writer.retrying(say));
     }
 
     @Override
     public void create(String name, ByteBuffer content) throws IOException {
         try {
             put(name, content, filesWithDigests.getAndUpdate(left -> Math.max(0, left - 1)) > 0);
+            limit.accepted();
+        } catch (FileTooLarge e) {
+            limit.refused(content.remaining());
+            throw e;
         } catch (IOException e) {
             filesWithDigests.set(FILES_WITH_DIGESTS); // the server may have closed the connection instead of refusing
             throw e;
         }
     }
 
+    @Override
+    public int largestFile() {
+        return limit.bytes();
+    }
+
     private void put(String name, ByteBuffer content, boolean withDigests) throws IOException {
         Map<String, String> headers = new TreeMap<>(checksums(content, withDigests));
         headers.put("content-type", "application/octet-stream");
+        settings.encryption().ifPresent(kind -> headers.put("x-amz-server-side-encryption", kind));
+        settings.kmsKey().ifPresent(id -> headers.put("x-amz-server-side-encryption-aws-kms-key-id", id));
         boolean conditional = hasConditionalWrites;
         if (conditional) {
             headers.put("if-none-match", "*");
@@ -60,10 +90,17 @@ public final class S3Store implements ObjectStore {
             return;
         }
         S3Response response = client.send(new S3Request("PUT", uri(name), headers, Optional.of(content)));
-        if (!withDigests && mayNeedDigests(response)) {
+        if (response.isTooLarge()) {
+            throw new FileTooLarge(response.failure(
+                    bucket,
+                    "s3:PutObject",
+                    ("a file of %d bytes is too large for the server or a proxy before it: allow requests of 8 MiB more"
+                                    + " than limits.requestBytes there (nginx: client_max_body_size; ingress-nginx: proxy-body-size)")
+                            .formatted(content.remaining())));
+        } else if (!withDigests && mayNeedDigests(response)) {
             filesWithDigests.set(FILES_WITH_DIGESTS);
             put(name, content, true);
-        } else if (conditional && isNotImplemented(response)) {
+        } else if (conditional && isNotImplemented(response) && !response.isAboutEncryption()) {
             hasConditionalWrites = false;
             put(name, content, withDigests);
         } else if (response.status() != EXISTS) {
@@ -102,7 +139,7 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public Optional<byte[]> read(String name) throws IOException {
-        S3Response response = client.send(new S3Request("GET", uri(name)));
+        S3Response response = reader.send(new S3Request("GET", uri(name)));
         return isMissing(response)
                 ? Optional.empty()
                 : Optional.of(response.requireSuccess(bucket, "s3:GetObject").body());
@@ -114,32 +151,53 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public List<String> list(String folder) throws IOException {
-        String prefix = bucket.prefix() + folder;
         Set<String> names = new TreeSet<>();
-        Optional<String> next = Optional.empty();
-        do {
-            Document page = page(prefix, next);
-            Stream.concat(S3Response.texts(page, "Key"), S3Response.texts(page, "Prefix"))
-                    .filter(key -> key.startsWith(prefix) && !key.equals(prefix))
-                    .forEach(key -> names.add(key.substring(prefix.length()).replace("/", "")));
-            next = S3Response.texts(page, "NextContinuationToken")
-                    .filter(token -> !token.isEmpty())
-                    .findFirst();
-            if (next.isEmpty() && S3Response.texts(page, "IsTruncated").anyMatch("true"::equals)) {
-                throw noList();
-            }
-        } while (next.isPresent());
+        Listing listing = list(folder, "");
+        for (Optional<String> name = listing.next(); name.isPresent(); name = listing.next()) {
+            names.add(name.get());
+        }
         return List.copyOf(names);
     }
 
-    private Document page(String prefix, Optional<String> token) throws IOException {
-        String query = token.map(text -> "continuation-token=" + S3Signature.encode(text) + "&")
-                        .orElse("") + "delimiter=%2F&list-type=2&prefix=" + S3Signature.encode(prefix);
-        return client.send(new S3Request("GET", URI.create(address + "/?" + query)))
+    @Override
+    public Listing list(String folder, String after) {
+        return new PagedListing(after, () -> page(bucket.prefix() + folder, after, Optional.empty()));
+    }
+
+    private PagedListing.Page page(String prefix, String after, Optional<String> token) throws IOException {
+        Document page = reader.send(new S3Request("GET", listUri(prefix, after, token)))
                 .requireSuccess(bucket, "s3:ListBucket")
                 .xml()
                 .filter(xml -> xml.getDocumentElement().getTagName().equals("ListBucketResult"))
                 .orElseThrow(this::noList);
+        Optional<String> next = S3Response.texts(page, "NextContinuationToken")
+                .filter(text -> !text.isEmpty())
+                .findFirst();
+        boolean truncated = S3Response.texts(page, "IsTruncated").anyMatch("true"::equals);
+        if (next.isEmpty() ? truncated : next.equals(token)) {
+            throw noList();
+        }
+        return new PagedListing.Page(
+                Stream.concat(S3Response.texts(page, "Key"), S3Response.texts(page, "Prefix"))
+                        .filter(key -> key.startsWith(prefix) && !key.equals(prefix))
+                        .map(key -> key.substring(prefix.length()).replace("/", ""))
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                next.map(_ -> () -> page(prefix, after, next)));
+    }
+
+    private URI listUri(String prefix, String after, Optional<String> token) {
+        Map<String, String> query =
+                new TreeMap<>(Map.of("delimiter", "/", "list-type", "2", "max-keys", PAGE_KEYS, "prefix", prefix));
+        if (token.isPresent()) {
+            query.put("continuation-token", token.get());
+        } else if (!after.isEmpty()) {
+            query.put("start-after", prefix + after);
+        }
+        return URI.create(query.entrySet().stream()
+                .map(each -> each.getKey() + "=" + S3Signature.encode(each.getValue()))
+                .collect(Collectors.joining("&", address + "/?", "")));
     }
 
     private IOException noList() {

@@ -10,24 +10,30 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.arkeeper.core.backup.BackupTarget;
-import io.arkeeper.member.config.S3Settings;
+import io.arkeeper.member.config.BackupSettings;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +55,7 @@ final class S3FaultsTest {
 
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private Duration timeout = Duration.ofMinutes(1);
+    private Map<String, String> moreVariables = Map.of();
     private MountedSecret secret;
     private HttpServer server;
 
@@ -87,8 +94,24 @@ final class S3FaultsTest {
         server.start();
         URI endpoint = URI.create((server instanceof HttpsServer ? "https" : "http") + "://localhost:"
                 + server.getAddress().getPort());
+        return store(endpoint.toString());
+    }
+
+    private ObjectStore store(String endpoint) {
+        Map<String, String> variables = new TreeMap<>(moreVariables);
+        variables.put("ARKEEPER_BACKUP_S3_ENDPOINT", endpoint);
+        variables.put("ARKEEPER_BACKUP_S3_SECRET", root.toString());
         return new S3Store(
-                new BackupTarget.Bucket("backups", ""), new S3Settings(endpoint, "us-east-1", true, root), timeout);
+                new BackupTarget.Bucket("backups", ""),
+                BackupSettings.read(variables).s3().orElseThrow(),
+                timeout);
+    }
+
+    private static void answerWith(HttpExchange exchange, int status, String body) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+        }
     }
 
     private static void answer(HttpExchange exchange, int status, String code) throws IOException {
@@ -116,6 +139,189 @@ final class S3FaultsTest {
         assertThatThrownBy(() -> store.create("a", CONTENT))
                 .hasMessageStartingWith("s3://backups/ answers s3:PutObject with HTTP %d %s; %s", status, code, advice);
         assertThat(requests).hasSize(attempts);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            403 | SecondLevelDomainForbidden | Please use virtual hosted style to access.    | set backup.s3.virtualHosted to true
+            403 | AccessDenied               | not authorized to perform: kms:GenerateDataKey | allow kms:GenerateDataKey and kms:Decrypt
+            400 | KMS.DisabledException      | The key is disabled.                          | check backup.s3.serverSideEncryption
+            501 | NotImplemented             | KMS is not configured                         | check backup.s3.serverSideEncryption
+            403 | AccessDenied               | an explicit deny in a resource-based policy   | set backup.s3.serverSideEncryption
+            403 | AccessDenied               | must be addressed using the specified endpoint | set backup.s3.region
+            403 | InvalidObjectState         | not valid for the storage class               | archive storage class
+            403 | UserDisable                | Overdue payment                               | ask the provider
+            403 | OfAnotherVendor            | 拒绝                                          | the server's log
+            400 | InvalidArgument            | S3 API Requests must be made to API port.     | not of its console
+            """)
+    void theServersOwnMessageIsShown_andChoosesTheAdvice(int status, String code, String message, String advice)
+            throws IOException {
+        ObjectStore store = store(exchange -> answerWith(
+                exchange, status, "<Error><Code>%s</Code><Message>\n%s</Message></Error>".formatted(code, message)));
+        assertThatThrownBy(() -> store.create("a", CONTENT))
+                .hasMessageContaining(advice)
+                .hasMessageEndingWith("(the server says: \"%s\")", message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            400 | Client sent an HTTP request to an HTTPS server.                          | write https://
+            400 | <html><title>The plain HTTP request was sent to HTTPS port</title><hr>   | write https://
+            308 | <html>Permanent Redirect</html>                                          | members follow no redirect
+            403 | <html>Forbidden</html>                                                   | the rules of a proxy
+            404 | 404 page not found                                                       | host and port of the server's API
+            """)
+    void anErrorOfAnotherProgramPointsToTheEndpoint(int status, String page, String advice) throws IOException {
+        ObjectStore store = store(exchange -> answerWith(exchange, status, page));
+        assertThatThrownBy(() -> store.read("a")).hasMessageContaining(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            https | HTTP/1.1 400 Bad Request | answers without TLS; write http://
+            https | ''                       | If that port has no TLS, write http://
+            http  | ''                       | If that port needs TLS, write https://
+            http  | SSH-2.0-OpenSSH_9.2      | does not answer with HTTP; check the port
+            """)
+    void aWrongSchemeOrPortIsNamed(String scheme, String greeting, String advice) throws IOException {
+        trust(new TestAuthority("House").certificate());
+        try (ServerSocket other = new ServerSocket(0, 10, LOOPBACK.getAddress())) {
+            Thread.ofVirtual().start(() -> greet(other, greeting));
+            assertThatThrownBy(() -> store(scheme + "://localhost:" + other.getLocalPort())
+                            .read("a"))
+                    .hasMessageContaining(advice);
+        }
+    }
+
+    private static void greet(ServerSocket port, String greeting) {
+        while (!port.isClosed()) {
+            try (Socket client = port.accept()) {
+                client.getOutputStream().write((greeting.isEmpty() ? "" : greeting + "\r\n\r\n").getBytes(UTF_8));
+                client.shutdownOutput();
+                client.getInputStream().readAllBytes();
+            } catch (IOException e) {
+                // the client has given up, or the test has ended
+            }
+        }
+    }
+
+    @Test
+    void aClosedPortAndAMissingSchemeAreNamed() throws IOException {
+        try (Socket notListening = new Socket()) {
+            notListening.bind(LOOPBACK);
+            assertThatThrownBy(() -> store("http://localhost:" + notListening.getLocalPort())
+                            .read("a"))
+                    .hasMessageContaining("refuses connections; check the port");
+        }
+        assertThatThrownBy(() -> store("localhost:9000")).hasMessageContaining("begin it with https://");
+    }
+
+    @Test
+    void theServerIsAskedToEncryptFiles_butReadsCarryNoSuchHeader() throws IOException {
+        moreVariables = Map.of("ARKEEPER_BACKUP_S3_ENCRYPTION", "aws:kms", "ARKEEPER_BACKUP_S3_KMS_KEY", "alias/zk");
+        List<String> sent = new CopyOnWriteArrayList<>();
+        ObjectStore store = store(exchange -> {
+            var headers = exchange.getRequestHeaders();
+            sent.add("%s %s, signed: %s"
+                    .formatted(
+                            headers.getFirst("x-amz-server-side-encryption"),
+                            headers.getFirst("x-amz-server-side-encryption-aws-kms-key-id"),
+                            headers.getFirst("Authorization").contains("x-amz-server-side-encryption;")));
+            answer(exchange, 200, "");
+        });
+        store.create("a", CONTENT);
+        store.read("a");
+        assertThat(sent).containsExactly("aws:kms alias/zk, signed: true", "null null, signed: false");
+    }
+
+    @Test
+    void aListingAsksForFullPages_onlyAsFarAsItIsRead() throws IOException {
+        List<String> queries = new CopyOnWriteArrayList<>();
+        List<String> pages = List.of("<Key>f/a</Key><Key>f/c</Key>", "", "<Prefix>f/d/</Prefix>");
+        Listing listing = store(exchange -> {
+                    queries.add(exchange.getRequestURI().getQuery());
+                    answerWith(
+                            exchange,
+                            200,
+                            "<ListBucketResult>%s<NextContinuationToken>t%d</NextContinuationToken></ListBucketResult>"
+                                    .formatted(pages.get(queries.size() - 1), queries.size()));
+                })
+                .list("f/", "b");
+
+        assertThat(queries).isEmpty();
+        assertThat(listing.next()).as("from a server that ignores start-after").contains("c");
+        assertThat(queries).containsExactly("delimiter=/&list-type=2&max-keys=1000&prefix=f/&start-after=f/b");
+        assertThat(listing.next()).as("after an empty page").contains("d");
+        assertThat(queries)
+                .hasSize(3)
+                .endsWith("continuation-token=t2&delimiter=/&list-type=2&max-keys=1000&prefix=f/");
+    }
+
+    @Test
+    void aReplayRepeatsReadsAndListings_afterNoAnswerErrorsAndLostConnections() throws IOException {
+        timeout = Duration.ofSeconds(8);
+        List<String> said = new CopyOnWriteArrayList<>();
+        ObjectStore store = store(exchange -> {
+                    switch (requests.size()) {
+                        case 1 -> {}
+                        case 2, 3, 6, 7, 8 -> answer(exchange, 503, "SlowDown");
+                        case 4 -> throw new IOException("closes the connection");
+                        default -> answerWith(exchange, 200, "<ListBucketResult><Key>a</Key></ListBucketResult>");
+                    }
+                })
+                .withRepeatedReads(said::add);
+
+        assertThat(store.read("a")).isPresent();
+        assertThat(store.list("")).containsExactly("a");
+        assertThat(said)
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("trying again for 8 s", "did not answer within 2 s"),
+                        second -> assertThat(second).endsWith("answers HTTP 503 SlowDown"));
+    }
+
+    @Test
+    @Timeout(30)
+    void aReplayGivesUpInTheEnd_andAtOnceIfItIsDenied() throws IOException {
+        timeout = Duration.ofSeconds(1);
+        ObjectStore store = store(exchange -> answer(exchange, requests.size() == 1 ? 403 : 503, "AccessDenied"))
+                .withRepeatedReads(_ -> {});
+        assertThatThrownBy(() -> store.read("a")).hasMessageContaining("HTTP 403");
+        assertThat(requests).hasSize(1);
+        assertThatThrownBy(() -> store.read("a")).isInstanceOf(IOException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"413, ''", "400, EntityTooLarge"})
+    void aRefusedSizeIsHalved_forSomeTime(int status, String code) throws IOException {
+        ObjectStore store = store(exchange -> {
+            if (exchange.getRequestBody().readAllBytes().length > 1) {
+                answer(exchange, status, code);
+            } else {
+                exchange.sendResponseHeaders(200, -1);
+                exchange.close();
+            }
+        });
+        assertThatThrownBy(() -> store.create("a", ByteBuffer.allocate(100_000)))
+                .isInstanceOf(FileTooLarge.class)
+                .hasMessageContainingAll("a file of 100000 bytes is too large", "client_max_body_size");
+        assertThat(requests).hasSize(1);
+        for (int file = 0; file < 1000; file++) {
+            assertThat(store.largestFile()).isEqualTo(50_000);
+            store.create("a", CONTENT);
+        }
+        assertThat(store.largestFile()).isEqualTo(Integer.MAX_VALUE);
+    }
+
+    @Test
+    void withoutCaCrt_publicCasAreTrusted_andWithItNoOther() throws Exception {
+        TestAuthority authority = useTls("localhost");
+        store(exchange -> answer(exchange, 200, ""));
+        S3Trust trust = new S3Trust(Files.writeString(root.resolve("public.pem"), authority.certificate()));
+        URI uri = URI.create("https://localhost:" + server.getAddress().getPort());
+
+        new S3Connection(uri, uri, Optional.of(trust.context(""))).close();
+        Optional<SSLContext> own = Optional.of(trust.context(new TestAuthority("Other").certificate()));
+        assertThatThrownBy(() -> new S3Connection(uri, uri, own)).hasMessageStartingWith("TLS with https://localhost");
     }
 
     @Test
@@ -297,11 +503,13 @@ final class S3FaultsTest {
     }
 
     @Test
-    void credentialsAndTheCaComeOnlyFromTheSecret_asItIsNow() throws IOException {
+    void credentialsAndAnOwnCaComeOnlyFromTheSecret_asItIsNow() throws IOException {
         TestAuthority authority = useTls("localhost");
         trust("");
         ObjectStore store = store(exchange -> answer(exchange, 404, "NoSuchKey"));
 
+        assertThatThrownBy(() -> store.read("a")).hasMessageEndingWith("without ca.crt, only public CAs are trusted");
+        trust("no PEM");
         assertThatThrownBy(() -> store.read("a")).hasMessageContaining("has no usable ca.crt");
         trust(new TestAuthority("Other").certificate());
         assertThatThrownBy(() -> store.read("a")).hasMessageStartingWith("TLS with https://localhost");

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +97,7 @@ final class StoresIT {
                 store.create("many/" + name, buffer(FIRST));
             }
             assertThat(store.list("many/")).isEqualTo(names);
+            assertThat(names(store.list("many/", "1001"))).isEqualTo(names.subList(2, names.size()));
         }
     }
 
@@ -126,6 +128,14 @@ final class StoresIT {
                 Duration.ofMinutes(1));
     }
 
+    static List<String> names(Listing listing) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Optional<String> name = listing.next(); name.isPresent(); name = listing.next()) {
+            names.add(name.get());
+        }
+        return names;
+    }
+
     private static ByteBuffer buffer(byte[] content) {
         return DirectWrite.allocate(content.length).put(content).flip();
     }
@@ -141,6 +151,11 @@ final class StoresIT {
         store.create("v1/a", buffer(new byte[] {4}));
 
         assertThat(store.list("v1/")).containsExactly("a", "b", "empty");
+        assertThat(names(store.list("v1/", ""))).containsExactly("a", "b", "empty");
+        assertThat(names(store.list("v1/", "a"))).containsExactly("b", "empty");
+        assertThat(names(store.list("v1/", "b"))).as("after a folder").containsExactly("empty");
+        assertThat(names(store.list("v1/", "e"))).as("after no name").containsExactly("empty");
+        assertThat(names(store.list("v1/", "empty"))).isEmpty();
         assertThat(store.read("v1/a").orElseThrow()).as("not overwritten").isEqualTo(FIRST);
         assertThat(store.read("v1/b/large").orElseThrow()).isEqualTo(large);
 

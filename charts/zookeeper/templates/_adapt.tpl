@@ -153,7 +153,7 @@ OpenShift chooses the user and group of pods. Bitnami's chart leaves them out th
 */}}
 {{- define "zookeeper.adapt.openShift" -}}
 {{- $path := "global.compatibility.openshift.adaptSecurityContext" -}}
-{{- $mode := include "zookeeper.translate.given" (list . $path) -}}
+{{- $mode := include "zookeeper.translate.given" (list . $path) | lower -}}
 {{- if or (eq $mode "force") (and (ne $mode "disabled") (include "zookeeper.isOpenShift" .)) -}}
 {{- include "zookeeper.translate.apply" (dict "root" . "path" $path "rule" (get .translation.rules "podSecurityContext.enabled=false")) -}}
 {{- end -}}

@@ -74,9 +74,9 @@ A budget depends on the number of servers, so zookeeper.adapt.budget translates 
 {{- $term := dict "matchExpressions" (list (dict "key" $preset.key "operator" "In" "values" (toStrings $preset.values))) -}}
 {{- if .root.Values.affinity -}}
 {{- include "zookeeper.translate.ignore" (list . "affinity is set") -}}
-{{- else if not (and $preset.key $preset.values (has .value (list "hard" "soft"))) -}}
+{{- else if not (and $preset.key $preset.values (has (lower (toString .value)) (list "hard" "soft"))) -}}
 {{- include "zookeeper.translate.refuse" (list . "expected hard or soft, with a key and values; correct it") -}}
-{{- else if eq .value "hard" -}}
+{{- else if eq (lower .value) "hard" -}}
 {{- include "zookeeper.translate.put" (list . "affinity.nodeAffinity" (dict "requiredDuringSchedulingIgnoredDuringExecution" (dict "nodeSelectorTerms" (list $term)))) -}}
 {{- else -}}
 {{- include "zookeeper.translate.put" (list . "affinity.nodeAffinity" (dict "preferredDuringSchedulingIgnoredDuringExecution" (list (dict "weight" 1 "preference" $term)))) -}}

@@ -1,7 +1,7 @@
 {{/*
 Reads text, a number or a boolean. The result is JSON: `value` if the value must be written in another form, `expected`
 if the value is invalid, with what to do.
-Usage: fromJson (include "zookeeper.readScalar" (dict "schema" $schema "type" "integer" "value" "3"))→{value: "3"}
+Usage: fromJson (include "zookeeper.readScalar" (dict "schema" $schema "type" "integer" "value" "3" "path" "servers"))→{value: "3"}
 */}}
 {{- define "zookeeper.readScalar" -}}
 {{- $schema := .schema -}}
@@ -71,6 +71,10 @@ Reads text as readScalar does. It accepts numbers and booleans only if they are 
 {{- end -}}
 {{- end -}}
 {{- if not $result.expected -}}
+{{- with include "zookeeper.inUsualCase" (list .path $schema $text) -}}
+{{- $text = . -}}
+{{- $_ := set $result "value" $text -}}
+{{- end -}}
 {{- if eq (toString $schema.format) "duration" -}}
 {{- if not (regexMatch $schema.pattern $text) -}}
 {{- $text = include "zookeeper.duration" $text -}}
@@ -96,6 +100,32 @@ Reads text as readScalar does. It accepts numbers and booleans only if they are 
 {{- end -}}
 {{- end -}}
 {{- toJson $result -}}
+{{- end -}}
+
+{{/*
+A text whose words from a closed list have their usual letter case. Empty if the value has no such words: names, paths and
+users stay as they are.
+Usage: {{ include "zookeeper.inUsualCase" (list "logLevel" $schema "warn") }}→WARN
+*/}}
+{{- define "zookeeper.inUsualCase" -}}
+{{- $path := first . -}}
+{{- $text := trim (last .) -}}
+{{- $choices := ternary (list "Issuer" "ClusterIssuer") (index . 1).enum (eq $path "tls.certManager.issuerRef.kind") -}}
+{{- range $choices -}}
+{{- if eq (lower .) (lower $text) }}{{ . }}{{ end -}}
+{{- end -}}
+{{- if hasPrefix "limits.words[" $path -}}
+{{- lower $text -}}
+{{- else if has $path (list "backup.target" "backup.s3.endpoint") -}}
+{{- with regexFind "^[^:]*[A-Z][^:]*://" $text }}{{ lower . }}{{ trimPrefix . $text }}{{ end -}}
+{{- else if or (hasPrefix "auth.rootAcl[" $path) (contains "].acl[" $path) -}}
+{{- $parts := splitList ":" $text -}}
+{{- if gt (len $parts) 2 -}}
+{{- $scheme := lower (first $parts) -}}
+{{- $id := join ":" (initial (rest $parts)) -}}
+{{ $scheme }}:{{ ternary (lower $id) $id (eq $scheme "world") }}:{{ lower (last $parts) }}
+{{- end -}}
+{{- end -}}
 {{- end -}}
 
 {{/*

@@ -67,6 +67,13 @@ the table has it under another path, and `rule`, for a path that the table does 
 {{- $rule := get $t.rules $key | default .rule -}}
 {{- $text := include "zookeeper.translate.text" .value -}}
 {{- $isSection := contains (printf "\n%s." $key) $t.table -}}
+{{- if and (kindIs "string" .value) (contains (printf "\n%s=" $key) $t.table) -}}
+{{- /* A rule for one value applies in each letter case. */ -}}
+{{- with regexFind (printf "\n%s=(?i:%s): " (regexQuoteMeta $key) (regexQuoteMeta $text)) $t.table -}}
+{{- $text = trimPrefix (printf "\n%s=" $key) . | trimSuffix ": " -}}
+{{- $_ := set $ "value" $text -}}
+{{- end -}}
+{{- end -}}
 {{- if and $text $isSection (kindIs "map" .value) -}}
 {{- range $name, $value := .value -}}
 {{- include "zookeeper.translate.value" (dict "root" $.root "path" (print $.path "." $name) "value" $value "rule" $rule) -}}

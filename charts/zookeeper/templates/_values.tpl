@@ -81,7 +81,7 @@ Reads one value, in place. Takes its schema, the mapping that has it, its key th
 {{- include "zookeeper.readList" (dict "schema" .schema "value" $value "in" .in "key" .key "path" .path "root" .root) -}}
 {{- end -}}
 {{- else -}}
-{{- $read := fromJson (include "zookeeper.readScalar" (dict "schema" .schema "type" $type "value" $value)) -}}
+{{- $read := fromJson (include "zookeeper.readScalar" (dict "schema" .schema "type" $type "value" $value "path" .path)) -}}
 {{- $expected = $read.expected -}}
 {{- if hasKey $read "value" -}}
 {{- $_ := set .in .key (ternary (int64 $read.value) $read.value (eq $type "integer")) -}}

@@ -67,7 +67,7 @@ class RefusedValuesTest {
                     logFormat: xml                                  | logFormat is xml, expected text or json; set it to one of them
                     probeInitialDelaySeconds: -1                    | probeInitialDelaySeconds is -1, expected a whole number from 0 to 86400; correct it
                     probeTimeoutSeconds: 0                          | probeTimeoutSeconds is 0, expected a whole number from 1 to 3600; correct it
-                    imagePullPolicy: always                         | imagePullPolicy is always, expected IfNotPresent, Always or Never; set it to one of them
+                    imagePullPolicy: Allway                         | imagePullPolicy is Allway, expected IfNotPresent, Always or Never; set it to one of them
                     image: {tag: 3.9}                               | image.tag is 3.9, expected text; put it in quotes, such as "3.9"
                     image: {repository: 'a:1'}                      | image.repository is a:1, expected a repository without registry and tag, such as mirror/zookeeper; correct it
                     image: {digest: 'sha256:12'}                    | image.digest is sha256:12, expected sha256: and 64 hexadecimal digits, such as sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08; correct it
@@ -77,7 +77,7 @@ class RefusedValuesTest {
                     fullnameOverride: A                             | fullnameOverride is A, expected a DNS label: lower-case letters, digits and hyphens, such as coordination; correct it
                     resources: {requests: {ephemeral-storage: 0}}   | resources.requests.ephemeral-storage is 0, expected a size with its unit, such as 100Mi; correct it
                     claimRetention: {whenDeleted: Keep}             | claimRetention.whenDeleted is Keep, expected Retain or Delete; set it to one of them
-                    claimRetention: {whenScaled: delete}            | claimRetention.whenScaled is delete, expected Retain or Delete; set it to one of them
+                    claimRetention: {whenScaled: Remove}            | claimRetention.whenScaled is Remove, expected Retain or Delete; set it to one of them
                     extraConfig: {a: [1]}                           | extraConfig.a is a list, expected printable ASCII without backslashes; correct it
                     chroots: [{path: solr}]                         | chroots[0].path is solr, expected a path such as /solr; correct it
                     zoneSpread: 'yes'                               | zoneSpread is yes, expected hard, soft or empty; set it to one of them
@@ -91,18 +91,18 @@ class RefusedValuesTest {
                     extraVolumes: [{secret: {}}]                    | extraVolumes[0].name is missing; add it
                     extraVolumeMounts: [{name: a, mountPath: b}]    | extraVolumeMounts[0].mountPath is b, expected an absolute path; correct it
                     hostAliases: [{ip: a.x, hostnames: [a]}]        | hostAliases[0].ip is a.x, expected an IP address; correct it
-                    service: {type: clusterIP}                      | service.type is clusterIP, expected ClusterIP, NodePort or LoadBalancer; set it to one of them
+                    service: {type: ClusterId}                      | service.type is ClusterId, expected ClusterIP, NodePort or LoadBalancer; set it to one of them
                     service: {nodePort: -1}                         | service.nodePort is -1, expected a whole number from 0 to 65535; correct it
                     service: {loadBalancerSourceRanges: [10.0.0.0]} | service.loadBalancerSourceRanges[0] is 10.0.0.0, expected a network such as 10.0.0.0/8; correct it
-                    service: {externalTrafficPolicy: local}         | service.externalTrafficPolicy is local, expected Local, Cluster or empty; set it to one of them
+                    service: {externalTrafficPolicy: Loyal}         | service.externalTrafficPolicy is Loyal, expected Local, Cluster or empty; set it to one of them
                     externalAccess: {type: ClusterIP}               | externalAccess.type is ClusterIP, expected NodePort, LoadBalancer or empty; set it to one of them
                     podMonitor: {interval: 15}                      | podMonitor.interval is 15, expected a time with its unit, such as 15s; correct it
                     test: {timeoutSeconds: 0}                       | test.timeoutSeconds is 0, expected a whole number from 1 to 3600; correct it
                     global: 1                                       | global is 1, expected a mapping; correct it
                     zoneSpread: zone                                | zoneSpread is zone, expected hard, soft or empty; set it to one of them
-                    service: {type: nodeport}                       | service.type is nodeport, expected ClusterIP, NodePort or LoadBalancer; set it to one of them
+                    service: {type: HostPort}                       | service.type is HostPort, expected ClusterIP, NodePort or LoadBalancer; set it to one of them
                     externalAccess: {type: lb}                      | externalAccess.type is lb, expected NodePort, LoadBalancer or empty; set it to one of them
-                    claimRetention: {whenDeleted: delete}           | claimRetention.whenDeleted is delete, expected Retain or Delete; set it to one of them
+                    claimRetention: {whenDeleted: Remove}           | claimRetention.whenDeleted is Remove, expected Retain or Delete; set it to one of them
                     """)
     void invalidValue_isRefusedWithASentence(String values, String problem) {
         assertThat(Refusal.problems(HELM, MYZK.with(values))).containsExactly(problem);

@@ -75,6 +75,7 @@ public final class Main implements Runnable {
         return subcommands(cli)
                 .addTo(main, List.of(arguments))
                 .registerConverter(ReleaseName.class, ReleaseName::new)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setAbbreviatedOptionsAllowed(false)
                 .setParameterExceptionHandler(errors)
                 .setExecutionExceptionHandler(errors);

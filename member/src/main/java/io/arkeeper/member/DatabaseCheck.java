@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -88,7 +89,7 @@ final class DatabaseCheck {
     }
 
     private static boolean format(String name) {
-        return switch (name) {
+        return switch (name.toLowerCase(Locale.ROOT)) {
             case "json" -> true;
             case "table" -> false;
             default -> throw new IllegalArgumentException("the format is '%s', expected table or json".formatted(name));

@@ -11,8 +11,14 @@ import java.util.List;
  */
 final class ZooKeeperFiles {
 
-    static final List<String> COMMANDS =
-            List.of("zkCli.sh", "zkServer.sh", "zkOk.sh", "zkMetrics.sh", "zkSnapShotToolkit.sh", "zkTxnLogToolkit.sh");
+    static final List<String> COMMANDS = List.of(
+            "zkCli.sh",
+            "zkServer.sh",
+            "zkOk.sh",
+            "zkMetrics.sh",
+            "zkSnapShotToolkit.sh",
+            "zkTxnLogToolkit.sh",
+            "zkJava.sh");
     static final List<String> CLIENT_JARS = List.of("commons-cli.jar", "jline.jar");
 
     private static final String SHARED = "zkEnv.sh";

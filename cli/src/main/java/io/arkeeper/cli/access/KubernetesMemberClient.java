@@ -4,9 +4,8 @@ import io.arkeeper.cli.command.ClusterOptions.Connection;
 import io.arkeeper.cli.kube.Cluster.PodName;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.local.HttpGet;
-import io.arkeeper.core.backup.ProgramLine;
+import io.arkeeper.core.SecondJvm;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,11 +36,7 @@ public record KubernetesMemberClient(Connection connection, List<String> pods, i
 
     @Override
     public PodProcess java(String pod, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of("env"));
-        ProgramLine.JVM_VARIABLES.forEach(variable -> command.addAll(List.of("-u", variable)));
-        command.addAll(ZkCommand.JAVA);
-        command.addAll(arguments);
-        return connection.cluster().exec(name(pod), command);
+        return connection.cluster().exec(name(pod), SecondJvm.inPod(arguments));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.arkeeper.cli.access;
 
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.local.MemberDistribution;
+import io.arkeeper.core.SecondJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,9 +15,9 @@ public record LocalProcess(Process process) implements PodProcess {
 
     /** @param arguments the JVM's further flags, and the main class */
     public static LocalProcess start(MemberDistribution distribution, List<String> arguments) throws IOException {
-        return new LocalProcess(new ProcessBuilder(distribution.java(arguments))
-                .redirectErrorStream(true)
-                .start());
+        ProcessBuilder builder = new ProcessBuilder(distribution.java(arguments)).redirectErrorStream(true);
+        SecondJvm.dropOptions(builder.environment());
+        return new LocalProcess(builder.start());
     }
 
     @Override

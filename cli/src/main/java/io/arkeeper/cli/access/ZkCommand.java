@@ -21,6 +21,7 @@ import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.Pump;
 import io.arkeeper.cli.status.ClusterStatus;
 import io.arkeeper.cli.terminal.TextOutput;
+import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.report.MemberReport;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -71,9 +72,6 @@ import picocli.CommandLine.Spec;
         })
 public final class ZkCommand implements Callable<Integer> {
 
-    // Java decodes arguments by the locale, and extraEnv may set one that the image does not have
-    static final List<String> JAVA =
-            List.of("env", "LC_ALL=C.UTF-8", "/opt/java/bin/java", "@/opt/arkeeper/client.args");
     private static final String REVIEW = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
     private static final String END_OF_OPTIONS = "--";
     private static final int CONTROL_PORT = 8081;
@@ -170,8 +168,7 @@ public final class ZkCommand implements Callable<Integer> {
                 now.member(pod).flatMap(MemberReport::controlPort).orElse(CONTROL_PORT),
                 isInteractive(command),
                 command);
-        List<String> program = new ArrayList<>(JAVA);
-        program.addAll(shell.arguments());
+        List<String> program = SecondJvm.inPod(shell.arguments());
         return outcome(
                 pod, connection.cluster().run(new PodName(connection.namespace(), pod), program, streams(command)));
     }
@@ -233,6 +230,7 @@ public final class ZkCommand implements Callable<Integer> {
             List<String> program = cli.installation().member().java(List.of("-Xmx128m"));
             program.addAll(shell.arguments());
             ProcessBuilder builder = new ProcessBuilder(program);
+            SecondJvm.dropOptions(builder.environment());
             if (streams.input().isEmpty()) {
                 builder.redirectInput(Redirect.from(Path.of("/dev/null").toFile()));
             }

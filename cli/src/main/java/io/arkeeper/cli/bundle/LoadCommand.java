@@ -92,12 +92,12 @@ final class LoadCommand implements Callable<Integer> {
         }
     }
 
-    /** Parses a runtime in lower case. */
+    /** Parses a runtime, and lists them in lower case. */
     static final class TargetName implements ITypeConverter<LoadTarget> {
         @Override
         public LoadTarget convert(String value) {
             return Arrays.stream(LoadTarget.values())
-                    .filter(target -> target.toString().equals(value))
+                    .filter(target -> target.toString().equalsIgnoreCase(value))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException("expected one of %s but was '%s'"
                             .formatted(

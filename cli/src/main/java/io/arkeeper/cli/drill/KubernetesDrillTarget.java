@@ -11,6 +11,7 @@ import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.kube.PodView;
 import io.arkeeper.cli.local.ClientProcess;
+import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
 import java.util.ArrayList;
@@ -21,8 +22,7 @@ import java.util.stream.Collectors;
 /** Pods of a cluster. Clients run in members' pods, so that they do not measure the network path to the cluster. */
 final class KubernetesDrillTarget implements DrillTarget {
 
-    private static final List<String> CLIENT =
-            List.of("/opt/java/bin/java", "@/opt/arkeeper/client.args", "io.arkeeper.member.client.LineClient");
+    private static final List<String> CLIENT = SecondJvm.inPod(List.of("io.arkeeper.member.client.LineClient"));
 
     private static final String SESSION = Long.toString(Drill.SESSION.toMillis());
 

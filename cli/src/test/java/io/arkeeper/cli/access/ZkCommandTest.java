@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** zkCli in a pod, with a fake cluster instead of the network. */
 final class ZkCommandTest {
 
-    private static final String PROGRAM = " env LC_ALL=C.UTF-8 /opt/java/bin/java @/opt/arkeeper/client.args"
+    private static final String PROGRAM = " env -u JDK_JAVA_OPTIONS -u JAVA_TOOL_OPTIONS -u _JAVA_OPTIONS"
+            + " LC_ALL=C.UTF-8 /opt/java/bin/java @/opt/arkeeper/client.args"
             + " io.arkeeper.member.client.SuperuserShell jane?@example.com ";
 
     @TempDir

@@ -9,5 +9,5 @@ if [ -r "$ZK_HOME/conf/client.properties" ]; then
     set -- -client-configuration "$ZK_HOME/conf/client.properties" "$@"
 fi
 # If an option is given twice, the last one counts, which is the user's.
-exec "$ZK_JAVA" @/opt/arkeeper/client.args $CLIENT_JVMFLAGS \
+exec "$ZK_JAVA" $CLIENT_JVMFLAGS \
     org.apache.zookeeper.ZooKeeperMain -server "127.0.0.1:$ZK_CLIENT_PORT" "$@"

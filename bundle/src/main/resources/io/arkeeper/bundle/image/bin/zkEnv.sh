@@ -1,10 +1,7 @@
 # Shared by the commands beside it, which read it with "." before anything else.
 
 ZK_HOME=/opt/zookeeper
-ZK_JAVA="${JAVA_HOME:-/opt/java}/bin/java"
-
-# Names and data are UTF-8, also where the pod names a locale that the image does not have.
-export LC_ALL=C.UTF-8
+ZK_JAVA="$(dirname "$(readlink -f "$0")")/zkJava.sh"
 
 # The client port from the chart; ZK_CLIENT_PORT overrides it.
 zk_configured_port() {

@@ -3,4 +3,4 @@
 
 . "$(dirname "$(readlink -f "$0")")/zkEnv.sh"
 
-exec "$ZK_JAVA" @/opt/arkeeper/client.args $SERVER_JVMFLAGS org.apache.zookeeper.server.persistence.TxnLogToolkit "$@"
+exec "$ZK_JAVA" $SERVER_JVMFLAGS org.apache.zookeeper.server.persistence.TxnLogToolkit "$@"

@@ -1,0 +1,13 @@
+#!/bin/sh
+# Runs a class of ZooKeeper or Arkeeper in a small JVM beside the member. The other scripts start Java through this one.
+# Usage: zkJava.sh [FLAGS] CLASS [ARGUMENTS]     e.g. zkJava.sh io.arkeeper.member.Main check
+
+# In a member's pod these are the member's options. Its JMX port or agent would keep a second JVM from starting.
+if [ -n "${ARKEEPER_POD_NAME-}" ]; then
+    unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS
+fi
+
+# Names and data are UTF-8, also where the pod names a locale that the image does not have.
+export LC_ALL=C.UTF-8
+
+exec "${JAVA_HOME:-/opt/java}/bin/java" @/opt/arkeeper/client.args "$@"

@@ -1,0 +1,72 @@
+package io.arkeeper.bundle.image;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the image's scripts pass on to Java, which is here a script that prints its arguments and environment. */
+final class ImageScriptsIT {
+
+    private static final Path SCRIPTS = Path.of("src/main/resources/io/arkeeper/bundle/image/bin");
+    private static final Map<String, String> OPTIONS =
+            Map.of("JDK_JAVA_OPTIONS", "-Da=1", "JAVA_TOOL_OPTIONS", "-Db=2", "_JAVA_OPTIONS", "-Dc=3");
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void install() throws IOException {
+        Path bin = Files.createDirectory(home.resolve("bin"));
+        executable(bin.resolve("java"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\nenv\n");
+        try (Stream<Path> scripts = Files.list(SCRIPTS)) {
+            for (Path script : scripts.toList()) {
+                executable(bin.resolve(script.getFileName()), Files.readString(script));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"zkCli.sh", "zkSnapShotToolkit.sh", "zkTxnLogToolkit.sh", "zkJava.sh"})
+    void inAMembersPod_javaGetsNoneOfTheMembersOptions(String script) throws IOException {
+        assertThat(run(script, Map.of("ARKEEPER_POD_NAME", "myzk-zookeeper-0")))
+                .startsWith("@/opt/arkeeper/client.args")
+                .contains("two words", "LC_ALL=C.UTF-8")
+                .noneMatch(line -> line.contains("_OPTIONS="));
+    }
+
+    @Test
+    void inAClientsPod_theOptionsAreForTheClient() throws IOException {
+        assertThat(run("zkCli.sh", Map.of("CLIENT_JVMFLAGS", "-Dd=4 -De=5")))
+                .startsWith("@/opt/arkeeper/client.args", "-Dd=4", "-De=5", "org.apache.zookeeper.ZooKeeperMain")
+                .contains("JDK_JAVA_OPTIONS=-Da=1", "JAVA_TOOL_OPTIONS=-Db=2", "_JAVA_OPTIONS=-Dc=3");
+    }
+
+    private List<String> run(String script, Map<String, String> variables) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                        home.resolve("bin").resolve(script).toString(), "two words")
+                .redirectErrorStream(true);
+        builder.environment().keySet().retainAll(List.of("PATH"));
+        builder.environment().put("JAVA_HOME", home.toString());
+        builder.environment().putAll(OPTIONS);
+        builder.environment().putAll(variables);
+        return new String(builder.start().getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .toList();
+    }
+
+    private static void executable(Path file, String text) throws IOException {
+        Files.setPosixFilePermissions(Files.writeString(file, text), PosixFilePermissions.fromString("rwx------"));
+    }
+}

@@ -1,0 +1,36 @@
+package io.arkeeper.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Starts a JVM beside a member or beside the command. Options in the environment are meant for the first JVM: a JMX port,
+ * a debugger or an agent keeps the second from starting, and a heap size doubles the memory. The image's
+ * {@code zkJava.sh} does the same for its scripts.
+ */
+public final class SecondJvm {
+
+    private static final List<String> OPTIONS = List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS");
+
+    private SecondJvm() {}
+
+    /**
+     * The command for a container of the image, in any of its versions.
+     *
+     * @param arguments further flags, the main class and its arguments
+     */
+    public static List<String> inPod(List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("env"));
+        OPTIONS.forEach(variable -> command.addAll(List.of("-u", variable)));
+        // Java decodes arguments by the locale, and extraEnv may set one that the image does not have
+        command.addAll(List.of("LC_ALL=C.UTF-8", "/opt/java/bin/java", "@/opt/arkeeper/client.args"));
+        command.addAll(arguments);
+        return command;
+    }
+
+    /** @param environment that of a {@link ProcessBuilder} */
+    public static void dropOptions(Map<String, String> environment) {
+        OPTIONS.forEach(environment::remove);
+    }
+}

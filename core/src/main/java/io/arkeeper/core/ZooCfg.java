@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -153,8 +152,6 @@ public record ZooCfg(
         keys.putAll(memberKeys);
         keys.put("dynamicConfigFile", dynamicConfigFile);
         return "# Written by Arkeeper at every start; set the chart's values instead of editing it.\n"
-                + keys.entrySet().stream()
-                        .map(key -> key.getKey() + "=" + key.getValue() + "\n")
-                        .collect(Collectors.joining());
+                + PropertiesText.of(keys);
     }
 }

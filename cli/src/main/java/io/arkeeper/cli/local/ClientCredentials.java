@@ -1,10 +1,12 @@
 package io.arkeeper.cli.local;
 
 import io.arkeeper.cli.local.release.RenderedRelease;
+import io.arkeeper.core.PropertiesText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,14 +61,14 @@ public record ClientCredentials(Path directory) {
     private void writeForJava(Map<String, String> certificate) throws IOException {
         Path keystore = directory.resolve("keystore.pem");
         AtomicFile.write(keystore, certificate.get("tls.crt") + certificate.get("tls.key"));
-        AtomicFile.write(properties(), """
-                zookeeper.client.secure=true
-                zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
-                zookeeper.ssl.keyStore.location=%s
-                zookeeper.ssl.keyStore.type=PEM
-                zookeeper.ssl.trustStore.location=%s
-                zookeeper.ssl.trustStore.type=PEM
-                """.formatted(keystore, caCertificates()));
+        Map<String, Object> settings = new LinkedHashMap<>();
+        settings.put("zookeeper.client.secure", true);
+        settings.put("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
+        settings.put("zookeeper.ssl.keyStore.location", keystore);
+        settings.put("zookeeper.ssl.keyStore.type", "PEM");
+        settings.put("zookeeper.ssl.trustStore.location", caCertificates());
+        settings.put("zookeeper.ssl.trustStore.type", "PEM");
+        AtomicFile.write(properties(), PropertiesText.of(settings));
     }
 
     public Path certificate() {

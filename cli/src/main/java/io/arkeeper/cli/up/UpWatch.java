@@ -15,6 +15,7 @@ import io.arkeeper.cli.status.LocalMembers;
 import io.arkeeper.cli.terminal.Progress;
 import io.arkeeper.cli.terminal.Stopwatch;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -168,10 +169,15 @@ final class UpWatch {
 
     private void showHowToConnectWithTls(String servers) {
         ClientCredentials files = directory.client();
-        showHowToConnect("-client-configuration %s ".formatted(files.properties()), servers);
+        showHowToConnect("-client-configuration %s ".formatted(forShell(files.properties())), servers);
         out.printf("  tls      certificate %s%n", files.certificate());
         out.printf("           key         %s%n", files.key());
         out.printf("           CA          %s%n", files.caCertificates());
+    }
+
+    private static String forShell(Path file) {
+        String text = file.toString();
+        return text.matches("[\\p{L}\\p{N}_./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private void stop() {

@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,6 +77,7 @@ public class GuardedPeer extends QuorumPeer {
     private final LostQuorumDetector lostQuorum = new LostQuorumDetector();
     private final ThreadLocal<Boolean> callsWithTls = new ThreadLocal<>();
     private volatile Optional<GuardedLeader> candidate = Optional.empty(); // while it waits for a quorum
+    private volatile Optional<StaticConfig> staticConfig = Optional.empty();
     private volatile boolean learnsWithTls;
     private volatile boolean makingLeader;
     private volatile Optional<DatabaseForClients> compared = Optional.empty();
@@ -113,6 +115,22 @@ public class GuardedPeer extends QuorumPeer {
         super.start();
         if (stopped.getAsBoolean()) {
             shutdown();
+        }
+    }
+
+    @Override
+    protected synchronized void setConfigFileName(String name) {
+        super.setConfigFileName(name);
+        staticConfig = Optional.ofNullable(name).map(Path::of).map(StaticConfig::of);
+    }
+
+    @Override
+    public QuorumVerifier setQuorumVerifier(QuorumVerifier next, boolean writeToDisk) {
+        synchronized (QV_LOCK) {
+            if (writeToDisk) {
+                staticConfig.ifPresent(StaticConfig::restoreEscapes);
+            }
+            return super.setQuorumVerifier(next, writeToDisk);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.arkeeper.cli.local;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * Where an ensemble's files are on this machine.
@@ -63,5 +65,18 @@ public record InstanceDirectory(Path root) {
     /** Deletes everything, data included. */
     public void delete() throws IOException {
         ConfigVolume.deleteRecursively(root);
+    }
+
+    /** The same except for a folder below the root. */
+    public void deleteAllBut(Path kept) throws IOException {
+        for (Path inner = kept; !inner.equals(root); inner = inner.getParent()) {
+            try (Stream<Path> entries = Files.list(inner.getParent())) {
+                for (Path entry : entries.toList()) {
+                    if (!entry.equals(inner)) {
+                        ConfigVolume.deleteRecursively(entry);
+                    }
+                }
+            }
+        }
     }
 }

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
             "",
             "The volume claims stay, and `install` of the same name uses the data again. --delete-data deletes them,"
                     + " and asks for the name first. It also asks if the StatefulSet deletes its claims"
-                    + " (claimRetention.whenDeleted=Delete). Secrets with certificates that the chart created always"
+                    + " (claimRetention.whenDeleted=Delete), or if the data or the backup end with the pods. Secrets with certificates that the chart created always"
                     + " stay, and are listed."
         },
         mixinStandardHelpOptions = true,
@@ -57,7 +57,7 @@ public final class UninstallCommand extends ReleaseCommand {
     @Mixin
     ClusterOptions where = new ClusterOptions();
 
-    @Option(names = "--delete-data", description = "Also delete the volume claims, and with them all data.")
+    @Option(names = "--delete-data", description = "Also delete the members' volume claims, and with them all data, earlier copies, and a backup that is on them.")
     boolean deleteData;
 
     @Option(
@@ -87,10 +87,14 @@ public final class UninstallCommand extends ReleaseCommand {
                 return ExitCode.OK;
             }
             before.release().ifPresent(release -> refuseOrAsk(release, connection));
-            List<ClaimView> lost = deleteData ? before.claims() : before.claimsDeletedWithRelease();
-            boolean isAgreed = deleteData ? yes : lost.isEmpty();
+            ReleaseVolumes volumes = new ReleaseVolumes(
+                    before.set().flatMap(set -> connection.cluster().get(set.path(connection.namespace()))));
+            List<ClaimView> lost = (deleteData ? before.claims() : before.claimsDeletedWithRelease())
+                    .stream().filter(volumes::isOfMember).toList();
+            List<String> alsoLost = volumes.lostWith(lost);
+            boolean isAgreed = deleteData ? yes : lost.isEmpty() && alsoLost.isEmpty();
             if (!isAgreed) {
-                confirm(lost, connection);
+                confirm(lost, alsoLost, connection);
             }
             if (before.release().isPresent()) {
                 Installation installation = cli.installation();
@@ -111,7 +115,8 @@ public final class UninstallCommand extends ReleaseCommand {
                     .formatted(name, connection.place()));
             List<ClaimView> known = new ArrayList<>(lost);
             before.claims().stream().filter(ClaimView::deleting).forEach(known::add); // an earlier run deleted these
-            sentences(known, connection).forEach(out::println);
+            alsoLost.forEach(loss -> out.printf("Deleted %s.%n", loss));
+            sentences(known, volumes, connection).forEach(out::println);
             return ExitCode.OK;
         }
     }
@@ -126,14 +131,17 @@ public final class UninstallCommand extends ReleaseCommand {
         }
     }
 
-    private void confirm(List<ClaimView> claims, Connection connection) {
+    private void confirm(List<ClaimView> claims, List<String> alsoLost, Connection connection) {
+        List<String> losses = new ArrayList<>(alsoLost);
+        if (!claims.isEmpty() || alsoLost.isEmpty()) {
+            losses.addFirst(names(claims) + (deleteData ? "" : " (claimRetention.whenDeleted is Delete)"));
+        }
         String typed = new Confirmation(spec.commandLine().getOut(), cli.input())
-                .ask("This deletes the data of %s in %s permanently: %s%s.%nType its name to continue: "
+                .ask("This deletes the data of %s in %s permanently: %s.%nType its name to continue: "
                         .formatted(
                                 name,
                                 connection.place(),
-                                names(claims),
-                                deleteData ? "" : " (claimRetention.whenDeleted is Delete)"));
+                                String.join("; ", losses)));
         if (!typed.equals(name.text())) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
@@ -173,11 +181,11 @@ public final class UninstallCommand extends ReleaseCommand {
      *
      * @param known the claims that are being deleted, as far as they were known before
      */
-    private List<String> sentences(List<ClaimView> known, Connection connection) throws InterruptedException {
+    private List<String> sentences(List<ClaimView> known, ReleaseVolumes volumes, Connection connection) throws InterruptedException {
         Map<String, ClaimView> deleted = new LinkedHashMap<>();
         known.forEach(claim -> deleted.put(claim.name(), claim));
         if (deleteData) {
-            for (ClaimView claim : connection.snapshots(name).progress().claims()) {
+            for (ClaimView claim : connection.snapshots(name).progress().claims().stream().filter(volumes::isOfMember).toList()) {
                 deleted.put(claim.name(), claim);
                 connection
                         .cluster()
@@ -186,7 +194,9 @@ public final class UninstallCommand extends ReleaseCommand {
             }
         }
         awaitDeletion(deleted.keySet(), connection);
-        List<ClaimView> kept = connection.snapshots(name).progress().claims();
+        Map<Boolean, List<ClaimView>> left = connection.snapshots(name).progress().claims().stream()
+                .collect(Collectors.partitioningBy(volumes::isOfMember));
+        List<ClaimView> kept = left.get(true);
         List<String> sentences = new ArrayList<>();
         if (!deleted.isEmpty()) {
             sentences.add("Deleted %s.".formatted(names(List.copyOf(deleted.values()))));
@@ -197,6 +207,12 @@ public final class UninstallCommand extends ReleaseCommand {
                             names(kept),
                             cli.installation().line("install " + name + connection.options()),
                             cli.installation().line("uninstall " + name + connection.options() + " --delete-data")));
+        }
+        if (!left.get(false).isEmpty()) {
+            sentences.add("Claims that are no member's volume stay; 'kubectl -n %s delete pvc %s' deletes them."
+                    .formatted(
+                            connection.namespace(),
+                            left.get(false).stream().map(ClaimView::name).collect(Collectors.joining(" "))));
         }
         if (sentences.isEmpty()) {
             sentences.add("No volume claims were left.");

@@ -8,7 +8,11 @@ import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.InstanceDirectory;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.ProcessId;
+import io.arkeeper.cli.local.release.PodTemplate;
+import io.arkeeper.cli.local.release.PodTemplate.Literal;
 import io.arkeeper.cli.local.release.ReleaseReader;
+import io.arkeeper.cli.local.release.UnusableContent;
+import io.arkeeper.cli.local.release.VolumeSource;
 import io.arkeeper.cli.terminal.Stopwatch;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +20,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +41,10 @@ import picocli.CommandLine.Option;
 public final class DownCommand extends ReleaseCommand {
 
     private static final Duration TIMEOUT_AFTER_GRACE_PERIOD = Duration.ofSeconds(10);
+    private static final String FOLDER = "file://";
     private static final long POLL_INTERVAL_MILLIS = 20;
 
-    @Option(names = "--delete-data", description = "Delete the data as well. Asks first.")
+    @Option(names = "--delete-data", description = "Delete the data as well, but no backup. Asks first.")
     boolean deleteData;
 
     @Option(
@@ -65,12 +71,57 @@ public final class DownCommand extends ReleaseCommand {
         }
         stop(instance.get(), directory, out);
         if (deleteData) {
-            directory.delete();
-            out.printf("Its data is deleted.%n");
+            Optional<Path> backup = backupWithin(template(instance.get(), directory), directory);
+            if (backup.isPresent()) {
+                directory.deleteAllBut(backup.get());
+                out.printf("Its data is deleted. Its backup stays in %s.%n", backup.get().getParent());
+            } else {
+                directory.delete();
+                out.printf("Its data is deleted.%n");
+            }
+        } else if (template(instance.get(), directory).filter(DownCommand::isEphemeral).isPresent()) {
+            out.printf(
+                    "Its data stays in %s until the next `up`, which starts without it, because ephemeral is true.%n",
+                    directory.root());
         } else {
             out.printf("Its data stays in %s.%n", directory.root());
         }
         return ExitCode.OK;
+    }
+
+    /** Empty if the manifest is missing or damaged, which must not keep a user from deleting the rest. */
+    private static Optional<PodTemplate> template(Instance instance, InstanceDirectory directory) {
+        try {
+            return Optional.of(
+                    ReleaseReader.read(instance.name(), instance.namespace(), Files.readString(directory.manifest()))
+                            .template());
+        } catch (IOException | UnusableContent e) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isEphemeral(PodTemplate template) {
+        return template.volumes().values().stream().noneMatch(VolumeSource.OwnClaim.class::isInstance);
+    }
+
+    /** The folder {@code v1} of {@code backup.target} as a path below the ensemble's own, whichever links lead to either. */
+    private static Optional<Path> backupWithin(Optional<PodTemplate> template, InstanceDirectory directory)
+            throws IOException {
+        Optional<Path> folder = template.stream()
+                .flatMap(found -> found.environment().stream())
+                .filter(variable -> variable.name().equals("ARKEEPER_BACKUP_TARGET"))
+                .flatMap(variable -> variable.value() instanceof Literal(String target) && target.startsWith(FOLDER)
+                        ? Stream.of(Path.of(target.substring(FOLDER.length()), "v1"))
+                        : Stream.empty())
+                .filter(Files::isDirectory)
+                .findFirst();
+        if (folder.isEmpty()) {
+            return Optional.empty();
+        }
+        Path root = directory.root().toRealPath();
+        return Optional.of(folder.get().toRealPath())
+                .filter(real -> real.startsWith(root))
+                .map(real -> directory.root().resolve(root.relativize(real)));
     }
 
     /** Returns once all its processes have ended. */

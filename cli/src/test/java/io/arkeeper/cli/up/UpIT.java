@@ -158,6 +158,27 @@ final class UpIT {
     }
 
     @Test
+    void downKeepsABackupInsideTheFolderThatItDeletes() throws IOException {
+        Path backup = state().resolve("myzk/my/backup");
+        run("up", "--detach", "--set", "servers=1");
+        run("down");
+        Path manifest = state().resolve("myzk/manifest.yaml");
+        Files.writeString(
+                manifest,
+                Files.readString(manifest)
+                        .replaceFirst(
+                                "(?m)^( *)- name: ARKEEPER_DATA$",
+                                "$1- {name: ARKEEPER_BACKUP_TARGET, value: 'file://%s/'}\n$0".formatted(backup)));
+        Path file = Files.writeString(Files.createDirectories(backup.resolve("v1")).resolve("file"), "kept");
+
+        Run deleted = run("down", "--delete-data", "--yes");
+
+        assertThat(file).hasContent("kept");
+        assertThat(state().resolve("myzk").toFile().list()).containsExactly("my");
+        assertThat(deleted.out()).endsWith("Its data is deleted. Its backup stays in %s.\n".formatted(backup));
+    }
+
+    @Test
     void aPortInUseIsFoundBeforeAnythingIsStarted() throws IOException {
         run("up", "--detach", "--set", "servers=1");
         run("down");

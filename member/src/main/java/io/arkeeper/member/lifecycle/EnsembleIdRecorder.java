@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  * Records on the volume what is known only once the member serves: that it belongs to an ensemble, and to which.
  *
  * <p>Data that a leader has sent belong to its ensemble, whatever was recorded before. A volume that had data keeps its
- * id; one without, from a version without ids, gets the leader's.
+ * id; one without, such as one of plain ZooKeeper, gets the leader's. A leader without one asks {@link
+ * LeaderIdentity}.
  */
 final class EnsembleIdRecorder {
 
@@ -29,33 +30,46 @@ final class EnsembleIdRecorder {
     private final boolean hadData;
     private final CurrentStatus status;
     private final Function<MemberId, PeerStatement> ask;
+    private final Supplier<Optional<EnsembleId>> asLeader;
     private boolean confirmed;
 
     /**
      * @param hadData whether the volume had a database before the server was started
      * @param ask asks another member
+     * @param asLeader finds the id while this member leads
      */
     EnsembleIdRecorder(
             MemberIdentity self,
             JoinRecord entry,
             boolean hadData,
             CurrentStatus status,
-            Function<MemberId, PeerStatement> ask) {
+            Function<MemberId, PeerStatement> ask,
+            Supplier<Optional<EnsembleId>> asLeader) {
         this.self = self;
         this.entry = entry;
         this.hadData = hadData;
         this.status = status;
         this.ask = ask;
+        this.asLeader = asLeader;
     }
 
-    /** Called when it serves for the first time. */
+    /** Called when it serves for the first time, before it reports that it is ready. */
     void serves() {
-        entry.noteMembership(self);
+        synchronized (this) { // both threads of ServerWatch write the note
+            entry.noteMembership(self);
+        }
         status.update(now -> now.holding(DiskContent.DATA));
+        identify();
+    }
+
+    private void identify() {
+        if (status.get().ensemble().isEmpty()) {
+            asLeader.get().ifPresent(this::learn);
+        }
     }
 
     /**
-     * Asks the leader once for the id of its ensemble, unless this member leads.
+     * Asks the leader for the id of its ensemble until it names one, unless this member leads.
      *
      * @param server what the server says now
      */
@@ -65,12 +79,13 @@ final class EnsembleIdRecorder {
             return;
         }
         if (leader.get().equals(self.id())) {
-            confirmed = true;
+            identify();
+            confirmed = status.get().ensemble().isPresent();
             return;
         }
         if (ask.apply(leader.get()) instanceof Answered spoke && leader.equals(leader(server))) {
             spoke.ensemble().ifPresent(this::learn);
-            confirmed = true;
+            confirmed = spoke.ensemble().isPresent();
         }
     }
 
@@ -78,7 +93,7 @@ final class EnsembleIdRecorder {
         return server.get().filter(ServerView::serving).flatMap(ServerView::leader);
     }
 
-    private void learn(EnsembleId leaders) {
+    private synchronized void learn(EnsembleId leaders) {
         Optional<EnsembleId> own = status.get().ensemble();
         if (own.equals(Optional.of(leaders))) {
             return;
@@ -89,6 +104,6 @@ final class EnsembleIdRecorder {
         }
         entry.adopt(self, leaders);
         status.update(now -> now.belongingTo(leaders));
-        LOG.info("belongs to ensemble {}, as reported by its leader", leaders);
+        LOG.info("belongs to ensemble {}", leaders);
     }
 }

@@ -41,6 +41,7 @@ import io.arkeeper.member.peers.PeerReport;
 import io.arkeeper.member.peers.PeerTls;
 import io.arkeeper.member.server.AuthKeys;
 import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.server.IdentityNode;
 import io.arkeeper.member.server.PathMaker;
 import io.arkeeper.member.server.Reconfigurer;
 import io.arkeeper.member.server.RefusedRequest;
@@ -248,7 +249,12 @@ public final class Member {
         EnsembleIdRecorder notes = new EnsembleIdRecorder(
                 settings.identity(), own.entry(), own.survey().hasDatabase(), status, id -> questions
                         .ask(Set.of(id))
-                        .get(id));
+                        .get(id),
+                new LeaderIdentity(
+                        settings.identity().id(),
+                        embedded::view,
+                        this::reports,
+                        new IdentityNode(clients, settings.identity(), random)::agree)::find);
         try (ServerWatch watch = new ServerWatch(
                         settings.identity(),
                         embedded,

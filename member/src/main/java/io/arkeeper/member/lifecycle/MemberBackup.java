@@ -1,7 +1,7 @@
 package io.arkeeper.member.lifecycle;
 
-import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.ZooCfg;
+import io.arkeeper.core.identity.BackupOwner;
 import io.arkeeper.member.Loop;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.backup.PostponedPurge;
@@ -17,7 +17,6 @@ import java.time.Duration;
 final class MemberBackup implements AutoCloseable {
 
     private static final Duration LOOK_FOR_PURGE = Duration.ofSeconds(10);
-    private static final EnsembleId WITHOUT_IDENTITY = new EnsembleId("0".repeat(16)); // volumes of plain ZooKeeper
 
     private final Archiver archiver;
     private final Loop purging;
@@ -27,7 +26,12 @@ final class MemberBackup implements AutoCloseable {
         LogTail log = new LogTail(disk.paths().snapshots(), disk.paths().logs());
         ZooCfg zooCfg = settings.zooCfg();
         PostponedPurge purge = new PostponedPurge(log, zooCfg.snapRetain(), Duration.ofHours(zooCfg.purgeHours()));
-        archiver = new Archiver(settings.backup(), server::term, () -> ensemble(status.get()), log);
+        // A leader archives only with an identity. A follower without one may have a leader of version 0.1.0.
+        archiver = new Archiver(
+                settings.backup(),
+                () -> server.term().filter(_ -> status.get().ensemble().isPresent()),
+                () -> status.get().ensemble().orElse(BackupOwner.UNNAMED),
+                log);
         purging = new Loop(
                 "purge",
                 LOOK_FOR_PURGE,
@@ -38,11 +42,6 @@ final class MemberBackup implements AutoCloseable {
         if (zooCfg.purgeHours() > 0) {
             purging.start();
         }
-    }
-
-    /** The name of the ensemble in a backup. */
-    static EnsembleId ensemble(MemberStatus status) {
-        return status.ensemble().orElse(WITHOUT_IDENTITY);
     }
 
     Archiver archiver() {

@@ -42,6 +42,7 @@ final class EnsembleIdRecorderTest {
     private final List<MemberId> asked = new ArrayList<>();
     private final Deque<PeerStatement> answers = new ArrayDeque<>();
     private Optional<MemberId> leader = Optional.of(OTHER);
+    private Optional<EnsembleId> asLeader = Optional.empty();
     private boolean serving = true;
     private MemberDisk disk;
 
@@ -60,7 +61,7 @@ final class EnsembleIdRecorderTest {
         return new EnsembleIdRecorder(SELF, disk.entry(), hadData, status, id -> {
             asked.add(id);
             return answers.pop();
-        });
+        }, () -> asLeader);
     }
 
     private Optional<ServerView> server() {
@@ -138,6 +139,33 @@ final class EnsembleIdRecorderTest {
         assertThat(nothingIsWritten()).isTrue();
     }
 
+    /** As in a rolling upgrade, where the leader is of version 0.1.0 at first. */
+    @Test
+    void aLeaderWithoutAnIdentityIsAskedAgain() throws IOException {
+        EnsembleIdRecorder notes = notes(true);
+        answers.add(new Answered(DiskContent.DATA, 3, Optional.empty(), true, Optional.empty()));
+        answers.add(belongsTo(LEADERS));
+
+        notes.confirm(this::server);
+        notes.confirm(this::server);
+
+        assertThat(written()).containsEntry("ensemble", LEADERS.value());
+    }
+
+    @Test
+    void aLeaderLooksForAnIdentityUntilItHasOne() throws IOException {
+        leader = Optional.of(SELF.id());
+        EnsembleIdRecorder notes = notes(true);
+        notes.serves();
+        notes.confirm(this::server);
+        asLeader = Optional.of(OWN);
+
+        notes.confirm(this::server);
+
+        assertThat(written()).containsEntry("ensemble", OWN.value());
+        assertThat(status.get().ensemble()).hasValue(OWN);
+    }
+
     @Test
     void asksNoMemberBeforeItServes() {
         serving = false;
@@ -172,7 +200,7 @@ final class EnsembleIdRecorderTest {
         EnsembleIdRecorder notes = new EnsembleIdRecorder(SELF, disk.entry(), false, status, id -> {
             leader = Optional.of(MemberId.ofOrdinal(1));
             return belongsTo(LEADERS);
-        });
+        }, Optional::empty);
 
         notes.confirm(this::server);
 

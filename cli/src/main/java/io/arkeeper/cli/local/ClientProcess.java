@@ -2,6 +2,7 @@ package io.arkeeper.cli.local;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.SecondJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,6 +70,7 @@ public final class ClientProcess implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.root().toFile())
                 .redirectError(Redirect.appendTo(log.toFile()));
+        SecondJvm.dropOptions(builder.environment());
         Path users = directory.client().users();
         if (Files.isDirectory(users)) {
             builder.environment().put(USERS, users.toString());

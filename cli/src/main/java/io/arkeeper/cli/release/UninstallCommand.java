@@ -57,7 +57,10 @@ public final class UninstallCommand extends ReleaseCommand {
     @Mixin
     ClusterOptions where = new ClusterOptions();
 
-    @Option(names = "--delete-data", description = "Also delete the members' volume claims, and with them all data, earlier copies, and a backup that is on them.")
+    @Option(
+            names = "--delete-data",
+            description =
+                    "Also delete the members' volume claims, and with them all data, earlier copies, and a backup that is on them.")
     boolean deleteData;
 
     @Option(
@@ -138,10 +141,7 @@ public final class UninstallCommand extends ReleaseCommand {
         }
         String typed = new Confirmation(spec.commandLine().getOut(), cli.input())
                 .ask("This deletes the data of %s in %s permanently: %s.%nType its name to continue: "
-                        .formatted(
-                                name,
-                                connection.place(),
-                                String.join("; ", losses)));
+                        .formatted(name, connection.place(), String.join("; ", losses)));
         if (!typed.equals(name.text())) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
@@ -181,11 +181,14 @@ public final class UninstallCommand extends ReleaseCommand {
      *
      * @param known the claims that are being deleted, as far as they were known before
      */
-    private List<String> sentences(List<ClaimView> known, ReleaseVolumes volumes, Connection connection) throws InterruptedException {
+    private List<String> sentences(List<ClaimView> known, ReleaseVolumes volumes, Connection connection)
+            throws InterruptedException {
         Map<String, ClaimView> deleted = new LinkedHashMap<>();
         known.forEach(claim -> deleted.put(claim.name(), claim));
         if (deleteData) {
-            for (ClaimView claim : connection.snapshots(name).progress().claims().stream().filter(volumes::isOfMember).toList()) {
+            for (ClaimView claim : connection.snapshots(name).progress().claims().stream()
+                    .filter(volumes::isOfMember)
+                    .toList()) {
                 deleted.put(claim.name(), claim);
                 connection
                         .cluster()

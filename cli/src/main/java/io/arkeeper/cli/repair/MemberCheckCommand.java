@@ -5,6 +5,7 @@ import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.Installation;
 import io.arkeeper.cli.command.OutputFormat;
+import io.arkeeper.core.SecondJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,8 +26,8 @@ import picocli.CommandLine.Spec;
             "Read all snapshots and transaction logs, and report which file is damaged at which byte.",
             "",
             "Reports up to which transaction the data is good, and what would be lost. Changes nothing, and needs"
-                    + " little memory even for large data. In a pod: kubectl exec POD -- /opt/java/bin/java"
-                    + " @/opt/arkeeper/client.args io.arkeeper.member.Main check",
+                    + " little memory even for large data. In a pod: kubectl exec POD -- zkJava.sh"
+                    + " io.arkeeper.member.Main check",
         },
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
         })
 final class MemberCheckCommand implements Callable<Integer> {
 
-    private static final String PROGRAM = "io.arkeeper.member.Main";
+    static final String PROGRAM = "io.arkeeper.member.Main";
     private static final int MEMBERS_BAD_INPUT = 2;
     private static final int MEMBERS_CANNOT_READ = 5;
     private static final int MEMBERS_DAMAGED = 6;
@@ -85,7 +86,9 @@ final class MemberCheckCommand implements Callable<Integer> {
         command.addAll(List.of(PROGRAM, "check", "-o", format.name()));
         txnLog.ifPresent(directory -> command.addAll(List.of("--txn-log", directory.toString())));
         directories.forEach(directory -> command.add(directory.toString()));
-        Process process = new ProcessBuilder(command).start();
+        ProcessBuilder builder = new ProcessBuilder(command);
+        SecondJvm.dropOptions(builder.environment());
+        Process process = builder.start();
         PrintWriter err = spec.commandLine().getErr();
         Thread errors = Thread.ofVirtual().start(() -> copy(process.errorReader(), err));
         copy(process.inputReader(), spec.commandLine().getOut());

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** Commands for the data of one member. */
 @Command(
         name = "member",
-        description = "Check one member's data, or have the member resynced.",
+        description = "Check one member's data, export an earlier copy, or have the member resynced.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 public final class MemberCommand implements Runnable {
@@ -26,6 +26,8 @@ public final class MemberCommand implements Runnable {
     public static CommandLine with(CliContext cli, List<String> arguments) {
         return new Subcommands()
                 .with("check", MemberCheckCommand.class, () -> new MemberCheckCommand(cli))
+                .with("copies", MemberCopiesCommand.class, () -> new MemberCopiesCommand(cli))
+                .with("export", MemberExportCommand.class, () -> new MemberExportCommand(cli))
                 .with("resync", MemberResyncCommand.class, () -> new MemberResyncCommand(cli))
                 .addTo(new CommandLine(new MemberCommand()), arguments);
     }

@@ -2,6 +2,8 @@ package io.arkeeper.cli.repair;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.access.MemberClient;
+import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.MemberReports;
@@ -38,6 +40,16 @@ final class MemberDisks {
 
     MemberDisks(MemberClient client) {
         this.client = client;
+    }
+
+    /** @param typed the name of a pod, or its ordinal */
+    String pod(String typed) {
+        return client.pods().stream()
+                .filter(known -> known.equals(typed) || known.endsWith("-" + typed))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.BAD_INPUT,
+                        "no member is called %s, there are %s".formatted(typed, String.join(", ", client.pods()))));
     }
 
     /** The member's report about itself; empty if the pod does not answer, or another program answers. */

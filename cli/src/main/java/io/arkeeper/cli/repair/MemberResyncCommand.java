@@ -12,6 +12,7 @@ import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.terminal.Stopwatch;
 import io.arkeeper.core.report.MemberReport;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "",
             "For a member whose database is damaged. It does not vote until it is synced, so it refuses if the others"
                     + " have no quorum without it, or if no member serves. Its old data stays on its volume"
-                    + " (set-aside/) until its next resync.",
+                    + " (set-aside/) until you delete it.",
             "",
             TargetKind.RULE
         },
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:it serves again",
             "1:a bug of Arkeeper's",
-            "2:a pod, a name, options or a kubeconfig that cannot be used",
+            "2:a pod, a name, options or a kubeconfig that cannot be used; or earlier copies are in the way",
             "3:refused: the others would have no quorum, or no member serves",
             "5:not running, or not installed",
             "10:it did not serve in time",
@@ -70,17 +71,13 @@ final class MemberResyncCommand extends ReleaseCommand {
     }
 
     int resync(MemberClient client) throws InterruptedException {
-        String named = client.pods().stream()
-                .filter(known -> known.equals(pod) || known.endsWith("-" + pod))
-                .findFirst()
-                .orElseThrow(() -> new CommandFailure(
-                        ExitCode.BAD_INPUT,
-                        "no member is called %s, there are %s".formatted(pod, String.join(", ", client.pods()))));
         MemberDisks disks = new MemberDisks(client);
+        String named = disks.pod(pod);
         MemberReport before = disks.self(named)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.NOT_RUNNING,
                         "%s does not answer; its process must be running for this command".formatted(named)));
+        new MemberCopies(client).requireKept(List.of(before), spec.commandLine().getOut());
         HttpGet.Answer answer =
                 client.tell(named, before.controlPort().orElse(MemberDisks.CONTROL_PORT), "/resync", "");
         if (!answer.isSuccess()) {

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,7 +67,7 @@ public final class RecoverCommand extends ReleaseCommand {
     @Option(
             names = "--accept-loss",
             description =
-                    "Accept the loss of transactions that only another disk has, or that are in a damaged part of this"
+                    "Accept the loss of transactions that only another disk or a silent member has, or that are in a damaged part of this"
                             + " one.")
     boolean acceptLoss;
 
@@ -112,6 +113,7 @@ public final class RecoverCommand extends ReleaseCommand {
         return switch (RecoveryPlan.of(found, new OperatorChoices(from, acceptLoss, Set.copyOf(lost)))) {
             case Refuse refuse -> throw new CommandFailure(exitCode(refuse), refuse.why());
             case Reform reform -> {
+                requireCopiesKept(reform, client, disks);
                 if (yes) {
                     out.println(consequence(reform)); // the log of a script must also show what is lost
                 } else {
@@ -121,6 +123,19 @@ public final class RecoverCommand extends ReleaseCommand {
                 yield ExitCode.OK;
             }
         };
+    }
+
+    /** Before the first member moves its data aside, because each member checks only its own volume. */
+    private void requireCopiesKept(Reform reform, MemberClient client, MemberDisks disks) {
+        MemberCopies copies = new MemberCopies(client);
+        PrintWriter out = spec.commandLine().getOut();
+        MemberCopies.refuse(Stream.concat(Stream.of(reform.from()), reform.setAside().stream())
+                .flatMap(disk -> disks
+                        .self(disk.pod())
+                        .flatMap(member -> copies.problem(
+                                member, disk.equals(reform.from()) ? MemberCopies.BACKUP : MemberCopies.SET_ASIDE, out))
+                        .stream())
+                .toList());
     }
 
     private static int exitCode(Refuse refuse) {

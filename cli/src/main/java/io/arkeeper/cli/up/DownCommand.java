@@ -74,12 +74,16 @@ public final class DownCommand extends ReleaseCommand {
             Optional<Path> backup = backupWithin(template(instance.get(), directory), directory);
             if (backup.isPresent()) {
                 directory.deleteAllBut(backup.get());
-                out.printf("Its data is deleted. Its backup stays in %s.%n", backup.get().getParent());
+                out.printf(
+                        "Its data is deleted. Its backup stays in %s.%n",
+                        backup.get().getParent());
             } else {
                 directory.delete();
                 out.printf("Its data is deleted.%n");
             }
-        } else if (template(instance.get(), directory).filter(DownCommand::isEphemeral).isPresent()) {
+        } else if (template(instance.get(), directory)
+                .filter(DownCommand::isEphemeral)
+                .isPresent()) {
             out.printf(
                     "Its data stays in %s until the next `up`, which starts without it, because ephemeral is true.%n",
                     directory.root());

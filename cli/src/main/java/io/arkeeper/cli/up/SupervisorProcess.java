@@ -3,6 +3,7 @@ package io.arkeeper.cli.up;
 import io.arkeeper.cli.command.Installation;
 import io.arkeeper.cli.local.InstanceDirectory;
 import io.arkeeper.cli.up.Supervisor.Order;
+import io.arkeeper.core.SecondJvm;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.ProcessBuilder.Redirect;
@@ -39,12 +40,12 @@ final class SupervisorProcess {
                 Supervisor.class.getName(),
                 directory.root().toString(),
                 installation.member().home().toString());
-        Process process = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.root().toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(Redirect.to(log.toFile()))
-                .start();
-        return new SupervisorProcess(process, log);
+                .redirectOutput(Redirect.to(log.toFile()));
+        SecondJvm.dropOptions(builder.environment());
+        return new SupervisorProcess(builder.start(), log);
     }
 
     long pid() {

@@ -169,7 +169,8 @@ final class UpIT {
                         .replaceFirst(
                                 "(?m)^( *)- name: ARKEEPER_DATA$",
                                 "$1- {name: ARKEEPER_BACKUP_TARGET, value: 'file://%s/'}\n$0".formatted(backup)));
-        Path file = Files.writeString(Files.createDirectories(backup.resolve("v1")).resolve("file"), "kept");
+        Path file =
+                Files.writeString(Files.createDirectories(backup.resolve("v1")).resolve("file"), "kept");
 
         Run deleted = run("down", "--delete-data", "--yes");
 

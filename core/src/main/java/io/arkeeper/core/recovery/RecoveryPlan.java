@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  *   <li>Nothing is done while the volumes that may still hold data could be a quorum. A member that does not answer
  *       counts as one of them until the operator says that its volume is lost.
  *   <li>No volume is used while another one holds anything newer, nor one that has lost some of its own transactions,
- *       unless the operator accepts that.
+ *       unless the operator accepts that. A member that does not answer may hold anything.
  *   <li>Volumes of different ensembles are never compared: the operator names the right one, and accepts that the data
  *       of the others is moved aside.
  *   <li>No volume is used that no member starts with.
@@ -104,9 +104,14 @@ public sealed interface RecoveryPlan {
                     .orElseGet(this::choose);
         }
 
-        private Optional<RecoveryPlan> wrongChoice() {
+        private Set<String> knownPods() {
             Set<String> known = new TreeSet<>(members.keySet());
             config().seats().values().forEach(seat -> known.add(seat.podName()));
+            return known;
+        }
+
+        private Optional<RecoveryPlan> wrongChoice() {
+            Set<String> known = knownPods();
             List<String> named = new ArrayList<>(choices.lost());
             choices.from().ifPresent(named::add);
             return named.stream()
@@ -304,11 +309,17 @@ public sealed interface RecoveryPlan {
                                             "epoch %d, %s".formatted(other.currentEpoch(), Zxid.text(other.seen())),
                                             from.pod(),
                                             from.position())));
+            List<String> silent = knownPods().stream().filter(this::isSilent).toList();
+            String otherwise = losses.isEmpty()
+                    ? "Bring back " + String.join(", ", silent)
+                    : "Choose the other volume with --from";
+            silent.forEach(pod ->
+                    losses.add(pod + " does not answer: transactions that only it holds are lost when it joins again"));
             if (!losses.isEmpty() && !choices.acceptLoss()) {
                 return refuse(
                         Why.CHOICE_MISSING,
-                        String.join("; ", losses)
-                                + ". Choose the other volume with --from, or accept the loss with --accept-loss");
+                        "%s. %s, or accept the loss with --accept-loss"
+                                .formatted(String.join("; ", losses), otherwise));
             }
             return new Reform(
                     from,

@@ -171,7 +171,7 @@ final class RecoveryPlanTest {
                                 + " quorum. Bring them back; only if a volume is permanently lost, add --lost zk-3"
                                 + " --lost zk-4"));
         assertThat(RecoveryPlan.of(five, lost("zk-3", "zk-4"))).isInstanceOf(Reform.class);
-        assertThat(RecoveryPlan.of(members(data(0, E1 + 1), EMPTY, EMPTY, DOWN), OperatorChoices.NONE))
+        assertThat(RecoveryPlan.of(members(data(0, E1 + 1), EMPTY, EMPTY, DOWN), accepting("zk-0")))
                 .as("two of four are no quorum")
                 .isInstanceOf(Reform.class);
     }
@@ -196,10 +196,25 @@ final class RecoveryPlanTest {
                 Map.of("x-observer-0", new Holds(left, false), "x-observer-1", EMPTY, "x-observer-2", EMPTY));
 
         members.putAll(Map.of("x-observer-observer-0", DOWN, "x-observer-observer-1", DOWN));
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE)).isInstanceOf(Reform.class);
+        assertThat(RecoveryPlan.of(members, accepting("x-observer-0"))).isInstanceOf(Reform.class);
 
         members.putAll(Map.of("x-observer-3", DOWN, "x-observer-4", DOWN));
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE)).isInstanceOf(Refuse.class);
+        assertThat(RecoveryPlan.of(members, accepting("x-observer-0"))).isInstanceOf(Refuse.class);
+    }
+
+    /** When it returns, the new leader truncates its log, and no copy is made. */
+    @Test
+    void whatASilentMemberMayHoldIsALoss_alsoWhereItCompletesNoQuorum() {
+        DiskSummary left = disk(0, 5, 1, E1, E1, true);
+        SortedMap<String, DiskReport> members = members(new Holds(left, false), EMPTY, EMPTY, EMPTY, DOWN);
+        String loss = "zk-4 does not answer: transactions that only it holds are lost when it joins again";
+
+        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
+                .isEqualTo(new Refuse(
+                        Why.CHOICE_MISSING, loss + ". Bring back zk-4, or accept the loss with --accept-loss"));
+        assertThat(RecoveryPlan.of(members, accepting("zk-0")))
+                .isEqualTo(new Reform(left, List.of(), 1, List.of(loss)));
+        assertThat(RecoveryPlan.of(members, lost("zk-4"))).isEqualTo(new Reform(left, List.of(), 1, List.of()));
     }
 
     @Test

@@ -1,115 +1,99 @@
 package io.arkeeper.member.disk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.arkeeper.core.Verdict;
+import io.arkeeper.core.disk.CopySpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Moves and copies whole databases on a member's volumes. Every step can be repeated after an interruption, and the
- * earlier copy is deleted only when the new one is complete.
+ * Moves and copies whole databases on a member's volumes. Every step can be repeated after an interruption. No complete
+ * copy is ever deleted here; {@link CopySpace} bounds them.
  *
  * <pre>
- *   set-aside/    what was there before the last resync, moved, with the configurations
- *   backup/       what was there before the last recovery, copied
+ *   set-aside/                 what was there before the last resync or restore, moved, with the configurations
+ *   backup/                    what was there before the last recovery, copied
+ *   set-aside-N/, backup-N/    the earlier ones, numbered from 1; these names never change
  * </pre>
  *
- * <p>There is at most one of each, so that repairs do not fill the volume. A transaction log on a volume of its own is
- * moved aside on that volume.
+ * <p>A transaction log on a volume of its own is moved aside on that volume, under the same name.
  */
-final class DatabaseCopies {
+public final class DatabaseCopies {
 
     private static final String SET_ASIDE = "set-aside";
     private static final String BACKUP = "backup";
+    private static final Pattern NAME = Pattern.compile("(set-aside|backup)(?:-([0-9]{1,9}))?");
     private static final String UNFINISHED = ".unfinished";
     private static final String ORDER = "order.json";
 
     private final DiskPaths paths;
 
+    /** @param folders on the data's volume, and on that of the transaction log if it has a part there */
+    public record Copy(String name, Instant at, long bytes, List<Path> folders) {}
+
     DatabaseCopies(DiskPaths paths) {
         this.paths = paths;
     }
 
-    /** Moves snapshots, logs, epochs and configurations aside. */
+    /** Moves snapshots, logs, epochs and configurations aside. Without snapshots and logs no copy remains. */
     void setAside() throws IOException {
-        setAside(paths.root(), ofDataVolumeAndConf());
-        if (paths.txnLog().isPresent()) {
-            setAside(paths.txnLog().get(), Map.of("log", paths.logs()));
+        Map<Path, Path> targets = new LinkedHashMap<>();
+        Path unfinished = paths.root().resolve(SET_ASIDE + UNFINISHED);
+        targets.put(paths.snapshots(), within(unfinished, "data"));
+        targets.put(paths.logsBesideData(), within(unfinished, "log"));
+        targets.put(paths.conf(), within(unfinished, "conf"));
+        paths.txnLog()
+                .ifPresent(volume -> targets.put(paths.logs(), within(volume.resolve(SET_ASIDE + UNFINISHED), "log")));
+        targets.keySet().removeIf(directory -> !Files.isDirectory(directory));
+        if (targets.values().stream().anyMatch(Files::exists)) {
+            finish(SET_ASIDE); // of an order that was outdated before it was complete
         }
-    }
-
-    private Map<String, Path> ofDataVolume() {
-        Map<String, Path> directories = new LinkedHashMap<>();
-        directories.put("data", paths.snapshots());
-        directories.put("log", paths.logsBesideData());
-        return directories;
-    }
-
-    private Map<String, Path> ofDataVolumeAndConf() {
-        Map<String, Path> directories = ofDataVolume();
-        directories.put("conf", paths.conf());
-        return directories;
-    }
-
-    private static void setAside(Path volume, Map<String, Path> directories) throws IOException {
-        Path unfinished = volume.resolve(SET_ASIDE + UNFINISHED);
-        for (Map.Entry<String, Path> directory : directories.entrySet()) {
-            if (Files.isDirectory(directory.getValue())) {
-                Path target = within(unfinished, directory.getKey());
-                Files.createDirectories(target.getParent());
-                Files.move(directory.getValue(), target, StandardCopyOption.ATOMIC_MOVE);
-            }
+        for (Map.Entry<Path, Path> move : targets.entrySet()) {
+            Files.createDirectories(move.getValue().getParent());
+            Files.move(move.getKey(), move.getValue(), StandardCopyOption.ATOMIC_MOVE);
         }
-        if (Files.isDirectory(unfinished)) {
-            finish(unfinished, volume.resolve(SET_ASIDE));
-        }
+        finish(SET_ASIDE);
     }
 
     /** How many bytes {@link #backUp} takes. */
-    long size() throws IOException {
-        long sum = 0;
-        for (Path directory : sources().values()) {
-            for (Path file : files(directory)) {
-                sum += Files.size(file);
-            }
-        }
-        return sum;
+    long size() {
+        return bytes(List.copyOf(sources().values()));
     }
 
     private Map<String, Path> sources() {
-        Map<String, Path> sources = ofDataVolume();
-        sources.put("log", paths.logs());
-        sources.put("conf", paths.conf());
-        return sources;
+        return Map.of("data", paths.snapshots(), "log", paths.logs(), "conf", paths.conf());
     }
 
     /** Copies snapshots, logs, epochs and configuration, unless that was done for this order already. */
     void backUp(DiskOrder order) throws IOException {
-        Path backup = paths.root().resolve(BACKUP);
-        if (read(backup.resolve(ORDER)).equals(Optional.of(order.text()))) {
+        if (VolumeFiles.read(paths.root().resolve(BACKUP).resolve(ORDER)).equals(Optional.of(order.text()))) {
             return;
         }
         Path unfinished = paths.root().resolve(BACKUP + UNFINISHED);
         delete(unfinished);
         for (Map.Entry<String, Path> source : sources().entrySet()) {
             Path target = Files.createDirectories(within(unfinished, source.getKey()));
-            for (Path file : files(source.getValue())) {
-                copy(file, target.resolve(file.getFileName()));
+            for (Path file : VolumeFiles.list(source.getValue(), "")) {
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    copy(file, target.resolve(file.getFileName()));
+                }
             }
         }
-        Files.writeString(unfinished.resolve(ORDER), order.text());
-        VolumeFiles.force(unfinished.resolve(ORDER));
-        finish(unfinished, backup);
+        VolumeFiles.replace(unfinished.resolve(ORDER), order.text());
+        finish(BACKUP);
     }
 
     /** The same layout as on the volume. */
@@ -119,10 +103,45 @@ final class DatabaseCopies {
                 : copy.resolve(directory).resolve("version-2");
     }
 
-    private static void finish(Path unfinished, Path finished) throws IOException {
-        delete(finished);
-        Files.move(unfinished, finished, StandardCopyOption.ATOMIC_MOVE);
-        VolumeFiles.force(finished.getParent());
+    /** The data's volume is renamed last, so that an interrupted run finds the same number again. */
+    private void finish(String name) throws IOException {
+        List<Path> unfinished = folders(name + UNFINISHED).reversed();
+        if (!holdsDatabase(unfinished)) {
+            for (Path folder : unfinished) {
+                delete(folder);
+            }
+            return;
+        }
+        List<Path> earlier = unfinished.stream()
+                .map(folder -> folder.resolveSibling(name))
+                .filter(Files::exists)
+                .toList();
+        int number = 1
+                + Stream.concat(Stream.of(paths.root()), earlier.stream().map(Path::getParent))
+                        .flatMap(volume -> VolumeFiles.list(volume, name + "-").stream())
+                        .map(folder -> NAME.matcher(folder.getFileName().toString()))
+                        .filter(Matcher::matches)
+                        .mapToInt(found -> Integer.parseInt(found.group(2)))
+                        .max()
+                        .orElse(0);
+        for (Path folder : earlier) {
+            rename(folder, name + "-" + number);
+        }
+        for (Path folder : unfinished) {
+            rename(folder, name);
+        }
+    }
+
+    private static boolean holdsDatabase(List<Path> copies) {
+        return copies.stream()
+                .anyMatch(copy -> !VolumeFiles.list(within(copy, "data"), "snapshot.")
+                                .isEmpty()
+                        || !VolumeFiles.list(within(copy, "log"), "log.").isEmpty());
+    }
+
+    private static void rename(Path folder, String name) throws IOException {
+        Files.move(folder, folder.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
+        VolumeFiles.force(folder.getParent());
     }
 
     private static void copy(Path file, Path target) throws IOException {
@@ -130,14 +149,63 @@ final class DatabaseCopies {
         VolumeFiles.force(target);
     }
 
-    private static List<Path> files(Path directory) throws IOException {
-        try (Stream<Path> found = Files.list(directory)) {
-            return found.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                    .sorted()
-                    .toList();
-        } catch (NoSuchFileException e) {
-            return List.of();
+    /** The oldest first. */
+    public List<Copy> list() throws IOException {
+        List<Copy> copies = new ArrayList<>();
+        for (String name : volumes().stream()
+                .flatMap(volume -> names(volume).stream())
+                .distinct()
+                .toList()) {
+            List<Path> folders = folders(name);
+            copies.add(
+                    new Copy(name, Files.getLastModifiedTime(folders.getFirst()).toInstant(), bytes(folders), folders));
         }
+        copies.sort(Comparator.comparing(Copy::at));
+        return copies;
+    }
+
+    /** Whether each volume takes one more copy; the reason of a no names those that it has. */
+    public Verdict mayAdd() {
+        for (Path volume : volumes()) {
+            SequencedMap<String, Long> sizes = new LinkedHashMap<>();
+            names(volume).forEach(name -> sizes.put(name, bytes(List.of(volume.resolve(name)))));
+            long next = volume.equals(paths.root()) ? size() : bytes(List.of(paths.logs()));
+            Verdict room = new CopySpace(VolumeSpace.of(volume), sizes).mayAdd(next);
+            if (!room.yes()) {
+                return room;
+            }
+        }
+        return Verdict.yes("there is room for another copy");
+    }
+
+    private List<Path> volumes() {
+        return Stream.concat(Stream.of(paths.root()), paths.txnLog().stream()).toList();
+    }
+
+    private static List<String> names(Path volume) {
+        return VolumeFiles.list(volume, "").stream()
+                .filter(Files::isDirectory)
+                .map(folder -> folder.getFileName().toString())
+                .filter(NAME.asMatchPredicate())
+                .toList();
+    }
+
+    private List<Path> folders(String name) {
+        return volumes().stream()
+                .map(volume -> volume.resolve(name))
+                .filter(Files::isDirectory)
+                .toList();
+    }
+
+    /** A file that a running server deletes meanwhile counts as empty. */
+    private static long bytes(List<Path> entries) {
+        long sum = 0;
+        for (Path entry : entries) {
+            sum += Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                    ? bytes(VolumeFiles.list(entry, ""))
+                    : entry.toFile().length();
+        }
+        return sum;
     }
 
     static void delete(Path directory) throws IOException {
@@ -148,14 +216,6 @@ final class DatabaseCopies {
             for (Path file : found.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
-        }
-    }
-
-    private static Optional<String> read(Path file) throws IOException {
-        try {
-            return Optional.of(Files.readString(file, UTF_8));
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
         }
     }
 }

@@ -13,11 +13,8 @@ import java.util.Optional;
  *   conf/zoo.cfg, conf/zoo.cfg.dynamic.VERSION                            written here, rewritten by ZooKeeper
  *   member.json, member.lock                                              the volume's owner, and that it is in use
  *   recovery.json                                                         what to do at the next start
- * <<<<<<< HEAD
  *   adoption.json                                                         how far it has taken over an old ensemble
- * =======
  *   taken-over/                                                           what an earlier server needs to return
- * >>>>>>> 11577bbd (adopt moves the ensemble of another StatefulSet in, live or by its volumes)
  * </pre>
  *
  * @param root of the volume

@@ -2,8 +2,8 @@ package io.arkeeper.member.disk;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberIdentity;
-import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Carries out a {@link DiskOrder}. The order is deleted last, so an interrupted repair starts again. */
@@ -48,6 +48,15 @@ public final class DiskRepair {
         });
     }
 
+    /** Deletes the half of a snapshot that a leader was sending, so that a resync makes no copy of it. */
+    public void dropIncompleteCopy() {
+        DiskFailures.writing(paths.root(), () -> {
+            for (Path snapshot : survey.snapshots()) {
+                Files.delete(snapshot);
+            }
+        });
+    }
+
     /**
      * Copies the database, then makes {@code config} the newest one on this volume, in an epoch above all others.
      *
@@ -69,10 +78,6 @@ public final class DiskRepair {
 
     /** Bytes that {@link #reform} copies. */
     public long backupSize() {
-        try {
-            return copies.size();
-        } catch (IOException e) {
-            throw DiskFailures.of(paths.root(), e);
-        }
+        return copies.size();
     }
 }

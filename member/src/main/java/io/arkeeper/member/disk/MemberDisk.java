@@ -113,6 +113,10 @@ public final class MemberDisk implements AutoCloseable {
         return repair;
     }
 
+    public DatabaseCopies copies() {
+        return new DatabaseCopies(paths);
+    }
+
     public VolumeSpace space() {
         return space;
     }

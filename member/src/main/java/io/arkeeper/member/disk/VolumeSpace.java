@@ -28,7 +28,7 @@ public final class VolumeSpace {
                 .toList();
     }
 
-    private static DiskSpace of(Path volume) {
+    static DiskSpace of(Path volume) {
         try {
             FileStore store = Files.getFileStore(volume);
             return new DiskSpace(volume.toString(), store.getUsableSpace(), store.getTotalSpace());

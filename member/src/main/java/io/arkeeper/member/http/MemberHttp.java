@@ -146,6 +146,7 @@ public final class MemberHttp implements AutoCloseable {
         AdoptionRoutes.addTo(control, member);
         Repair repair = new Repair(member);
         control.on("GET", "/disk", body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
+                .on("GET", "/copies", body -> HttpAnswer.json(JSON.std.asString(repair.copies())))
                 .on("POST", "/resync", body -> ordered(repair.resync(body), stop))
                 .on("POST", "/recover", body -> ordered(repair.recover(body), stop));
     }

@@ -79,6 +79,7 @@ final class AdoptionStart {
         }
         if (disk.survey().hasIncompleteCopy()) { // ZooKeeper cannot load it
             disk.orders().give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
+            disk.repair().dropIncompleteCopy();
             disk.repair().resync(settings.identity());
             disk.prepare();
         }

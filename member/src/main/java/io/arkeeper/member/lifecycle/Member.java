@@ -247,9 +247,11 @@ public final class Member {
         }
         status.enter(MemberState.STARTING, "loading its database");
         EnsembleIdRecorder notes = new EnsembleIdRecorder(
-                settings.identity(), own.entry(), own.survey().hasDatabase(), status, id -> questions
-                        .ask(Set.of(id))
-                        .get(id),
+                settings.identity(),
+                own.entry(),
+                own.survey().hasDatabase(),
+                status,
+                id -> questions.ask(Set.of(id)).get(id),
                 new LeaderIdentity(
                         settings.identity().id(),
                         embedded::view,

@@ -12,17 +12,22 @@ import io.arkeeper.core.forming.PeerStatement.Silent;
 import io.arkeeper.core.recovery.Resync;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
+import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.database.DatabaseFiles;
 import io.arkeeper.member.database.DatabaseReport;
+import io.arkeeper.member.disk.DatabaseCopies;
 import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.peers.PeerReport;
 import io.arkeeper.member.server.ServerView;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -81,13 +86,38 @@ public final class Repair {
                         ? Verdict.yes("moves its data aside, and copies them from the old leader again")
                         : ADOPTING)
                 .orElseGet(() -> inFavourOf.isEmpty() ? withQuorum(peers) : withoutQuorum(inFavourOf, peers));
-        if (verdict.yes()) {
-            member.disk()
-                    .get()
-                    .orders()
-                    .give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
-        }
-        return verdict;
+        return verdict.yes()
+                ? tooManyCopies().orElseGet(() -> {
+                    member.disk()
+                            .get()
+                            .orders()
+                            .give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
+                    return verdict;
+                })
+                : verdict;
+    }
+
+    private Optional<Verdict> tooManyCopies() {
+        return member.disk().map(disk -> disk.copies().mayAdd()).filter(room -> !room.yes());
+    }
+
+    /** The copies of earlier data on its volumes, and why it would refuse another. */
+    public Map<String, Object> copies() throws IOException {
+        List<DatabaseCopies.Copy> copies =
+                member.disk().isPresent() ? member.disk().get().copies().list() : List.of();
+        return new FieldWriter()
+                .put("copies", copies.stream().map(Repair::fields).toList())
+                .putIfKnown("refusal", tooManyCopies().map(Verdict::reason))
+                .toMap();
+    }
+
+    private static Map<String, Object> fields(DatabaseCopies.Copy copy) {
+        return new FieldWriter()
+                .put("name", copy.name())
+                .put("at", copy.at().truncatedTo(ChronoUnit.SECONDS).toString())
+                .put("bytes", copy.bytes())
+                .put("folders", copy.folders().stream().map(Path::toString).toList())
+                .toMap();
     }
 
     private Optional<AdoptionReport> adoption() {
@@ -166,6 +196,7 @@ public final class Repair {
                 .map(_ -> ADOPTING)
                 .or(() -> servingMember(member.reports()))
                 .or(() -> otherData(restorable))
+                .or(this::tooManyCopies)
                 .or(this::missingSpace)
                 .orElseGet(() -> {
                     member.disk().get().orders().give(new DiskOrder.Reform(id, Instant.now(), epoch.longValue()));

@@ -69,7 +69,7 @@ record RestoreExecution(
         return found;
     }
 
-    /** Not a second time, which would replace the old data in {@code set-aside/} by nothing. */
+    /** Not a second time, after an interruption. */
     private void setAside(DiskFinding found, RestoreOrder order) {
         if (found.content() != DiskContent.AWAITING_SYNC || found.config().isPresent()) {
             disk.orders().give(new DiskOrder.Resync(order.ensemble().value(), Instant.now()));

@@ -77,6 +77,10 @@ public final class RestoreRequests implements AutoCloseable {
         if (member.status().content().isEmpty()) {
             return Verdict.no("it has not checked its volume yet");
         }
+        Verdict room = member.disk().orElseThrow().copies().mayAdd();
+        if (!room.yes()) {
+            return room;
+        }
         try {
             RestoreOrder order = RestoreOrder.parse(body);
             if (!order.source().equals(member.settings().identity().id())) {
@@ -112,7 +116,7 @@ public final class RestoreRequests implements AutoCloseable {
         BindAddresses ports = new BindAddresses(settings);
         String host = ports.loopback(0).getAddress().getHostAddress();
         List<String> ensembles = new ArrayList<>(member.predecessors());
-        ensembles.add(MemberBackup.ensemble(member.status()).value());
+        member.status().ensemble().ifPresent(own -> ensembles.add(own.value()));
         return Map.of(
                 "settings",
                 settings.backup().variables(),

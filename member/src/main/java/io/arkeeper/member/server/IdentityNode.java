@@ -61,8 +61,8 @@ public final class IdentityNode {
 
     private Optional<EnsembleId> parse(byte[] data) {
         return Optional.ofNullable(data)
-                .map(bytes ->
-                        Pattern.compile("([0-9a-f]{16})" + Pattern.quote(release)).matcher(new String(bytes, UTF_8)))
+                .map(bytes -> Pattern.compile("([0-9a-f]{16})" + Pattern.quote(release))
+                        .matcher(new String(bytes, UTF_8)))
                 .filter(Matcher::matches)
                 .map(found -> new EnsembleId(found.group(1)));
     }

@@ -21,7 +21,7 @@ import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /** A database written by ZooKeeper's own classes: two logs, a snapshot before them and one in between. */
-final class SampleDatabase {
+public final class SampleDatabase {
 
     static final long FIRST = 0x100000001L;
     static final int IN_EACH_LOG = 6;
@@ -30,7 +30,7 @@ final class SampleDatabase {
     private SampleDatabase() {}
 
     /** Below {@code root}: data/version-2 and log/version-2. */
-    static DatabaseFiles write(Path root) throws IOException {
+    public static DatabaseFiles write(Path root) throws IOException {
         FileTxnLog.setPreallocSize(4096); // otherwise every test writes 64 MiB
         FileTxnSnapLog log = new FileTxnSnapLog(
                 root.resolve("log").toFile(), root.resolve("data").toFile());

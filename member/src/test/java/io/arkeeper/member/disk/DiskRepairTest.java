@@ -146,7 +146,7 @@ final class DiskRepairTest {
     }
 
     @Test
-    void aResyncThatEndedBetweenDeletingTheEarlierCopyAndNamingTheNewOne() throws IOException {
+    void aResyncThatEndedBeforeItNamedTheCopy() throws IOException {
         Files.createDirectories(root.resolve("set-aside.unfinished/data"));
         Files.createDirectories(root.resolve("set-aside.unfinished/log"));
         Files.move(root.resolve("data/version-2"), root.resolve("set-aside.unfinished/data/version-2"));
@@ -202,7 +202,69 @@ final class DiskRepairTest {
     }
 
     @Test
-    void anotherRecoveryReplacesTheCopy() throws IOException {
+    void eachResyncKeepsWhatTheEarlierOnesMovedAside_underTheSameNameOnBothVolumes() throws IOException {
+        try (MemberDisk disk = MemberDisk.open(root, Optional.of(root.resolve("volume")))) {
+            for (String data : List.of("first", "second", "third")) {
+                write("data/version-2/snapshot.0", data);
+                write("volume/version-2/log.1", data);
+                disk.repair().resync(SELF);
+            }
+        }
+
+        Map.of("set-aside-1", "first", "set-aside-2", "second", "set-aside", "third")
+                .forEach((copy, data) -> {
+                    assertThat(root.resolve(copy + "/data/version-2/snapshot.0"))
+                            .hasContent(data);
+                    assertThat(root.resolve("volume/" + copy + "/log/version-2/log.1"))
+                            .hasContent(data);
+                });
+    }
+
+    @Test
+    void aResyncThatEndedBetweenRenamingTheEarlierCopyOnOneVolumeAndOnTheOther() throws IOException {
+        write("set-aside/data/version-2/snapshot.0", "earlier");
+        write("volume/set-aside-1/log/version-2/log.1", "earlier");
+        write("volume/set-aside.unfinished/log/version-2/log.1", "L");
+
+        try (MemberDisk disk = MemberDisk.open(root, Optional.of(root.resolve("volume")))) {
+            disk.repair().resync(SELF);
+        }
+
+        assertThat(below("set-aside-1")).isEqualTo(Map.of("data/version-2/snapshot.0", "earlier"));
+        assertThat(below("volume"))
+                .containsEntry("set-aside-1/log/version-2/log.1", "earlier")
+                .containsEntry("set-aside/log/version-2/log.1", "L");
+    }
+
+    @Test
+    void aResyncOfAVolumeWithoutDataMakesNoCopy() throws IOException {
+        try (MemberDisk disk = disk()) {
+            disk.repair().resync(SELF);
+            Map<String, String> copy = below("set-aside");
+            disk.prepare();
+
+            disk.repair().resync(SELF);
+
+            assertThat(below("set-aside")).isEqualTo(copy);
+            assertThat(root.resolve("set-aside-1")).doesNotExist();
+        }
+    }
+
+    /** The order was outdated when the member started again, and a leader filled the volume. */
+    @Test
+    void whatAnAbandonedResyncMovedIsKeptByTheNext() throws IOException {
+        write("set-aside.unfinished/data/version-2/snapshot.0", "abandoned");
+
+        try (MemberDisk disk = disk()) {
+            disk.repair().resync(SELF);
+        }
+
+        assertThat(below("set-aside-1")).isEqualTo(Map.of("data/version-2/snapshot.0", "abandoned"));
+        assertThat(below("set-aside")).hasSize(6);
+    }
+
+    @Test
+    void anotherRecoveryKeepsTheEarlierCopy() throws IOException {
         try (MemberDisk disk = disk()) {
             disk.repair().reform(SELF, REFORM, alone());
             write("log/version-2/log.100000001", "changed since");
@@ -210,6 +272,7 @@ final class DiskRepairTest {
             disk.repair().reform(SELF, new DiskOrder.Reform("second", AT, 9), alone());
 
             assertThat(below("backup")).containsEntry("log/version-2/log.100000001", "changed since");
+            assertThat(below("backup-1")).containsEntry("log/version-2/log.100000001", "L");
             assertThat(below("data/version-2")).containsEntry("acceptedEpoch", "9");
         }
     }

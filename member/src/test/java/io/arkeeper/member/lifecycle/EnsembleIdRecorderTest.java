@@ -58,10 +58,16 @@ final class EnsembleIdRecorderTest {
     }
 
     private EnsembleIdRecorder notes(boolean hadData) {
-        return new EnsembleIdRecorder(SELF, disk.entry(), hadData, status, id -> {
-            asked.add(id);
-            return answers.pop();
-        }, () -> asLeader);
+        return new EnsembleIdRecorder(
+                SELF,
+                disk.entry(),
+                hadData,
+                status,
+                id -> {
+                    asked.add(id);
+                    return answers.pop();
+                },
+                () -> asLeader);
     }
 
     private Optional<ServerView> server() {
@@ -197,10 +203,16 @@ final class EnsembleIdRecorderTest {
 
     @Test
     void whatAFormerLeaderSaidOfItselfIsNotTheWordOfTheOneThatLeadsNow() {
-        EnsembleIdRecorder notes = new EnsembleIdRecorder(SELF, disk.entry(), false, status, id -> {
-            leader = Optional.of(MemberId.ofOrdinal(1));
-            return belongsTo(LEADERS);
-        }, Optional::empty);
+        EnsembleIdRecorder notes = new EnsembleIdRecorder(
+                SELF,
+                disk.entry(),
+                false,
+                status,
+                id -> {
+                    leader = Optional.of(MemberId.ofOrdinal(1));
+                    return belongsTo(LEADERS);
+                },
+                Optional::empty);
 
         notes.confirm(this::server);
 

@@ -1,0 +1,101 @@
+package io.arkeeper.cli.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.arkeeper.cli.access.LocalProcess;
+import io.arkeeper.cli.access.MemberClient;
+import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.kube.PodProcess;
+import io.arkeeper.cli.local.HttpGet;
+import io.arkeeper.core.report.MemberReport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class MemberCopiesTest {
+
+    private static final HttpGet.Answer OF_AN_OLD_MEMBER = new HttpGet.Answer(404, "nothing at this path");
+
+    private final StringWriter said = new StringWriter();
+
+    /** A member with one answer, whose programs end with one exit code. */
+    private record OneMember(HttpGet.Answer answer, int exitCode) implements MemberClient {
+
+        @Override
+        public List<String> pods() {
+            return List.of("zk-0");
+        }
+
+        @Override
+        public HttpGet.Answer ask(String pod, String path, Duration timeout) {
+            return answer;
+        }
+
+        @Override
+        public HttpGet.Answer askControlPort(String pod, int controlPort, String path, Duration timeout) {
+            return answer;
+        }
+
+        @Override
+        public HttpGet.Answer tell(String pod, int controlPort, String path, String body) {
+            throw new AssertionError("a check gives no order");
+        }
+
+        @Override
+        public PodProcess java(String pod, List<String> arguments) throws IOException {
+            assertThat(arguments).endsWith("check", "/data/set-aside");
+            return new LocalProcess(new ProcessBuilder("sh", "-c", "exit " + exitCode).start());
+        }
+
+        @Override
+        public String user() {
+            return "test";
+        }
+
+        @Override
+        public String options() {
+            return "";
+        }
+
+        @Override
+        public void close() {
+            // nothing is open
+        }
+    }
+
+    private void requireKept(HttpGet.Answer answer, int exitCode) {
+        MemberReport member = MemberReport.fromMap(Map.of("name", "zk-0", "disk", Map.of("path", "/data")));
+        new MemberCopies(new OneMember(answer, exitCode)).requireKept(List.of(member), new PrintWriter(said, true));
+    }
+
+    @Test
+    void aMemberWithoutRoomStopsTheCommand() {
+        assertThatThrownBy(() -> requireKept(new HttpGet.Answer(200, "{\"refusal\": \"no room\"}"), 0))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessage("zk-0: no room. Nothing was changed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 6})
+    void anOldMemberThatWouldReplaceItsCopyStopsTheCommand(int soundOrDamaged) {
+        assertThatThrownBy(() -> requireKept(OF_AN_OLD_MEMBER, soundOrDamaged))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageContaining("'mv -T /data/set-aside /data/set-aside-1'");
+    }
+
+    @Test
+    void anOldMemberWithoutACopyDoesNot_andOneThatCannotBeCheckedIsNamed() {
+        requireKept(OF_AN_OLD_MEMBER, 2);
+        assertThat(said.toString()).isEmpty();
+
+        requireKept(OF_AN_OLD_MEMBER, 137);
+        assertThat(said.toString()).startsWith("zk-0 replaces earlier data in /data/set-aside");
+    }
+}

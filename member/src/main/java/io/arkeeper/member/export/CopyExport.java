@@ -1,0 +1,83 @@
+package io.arkeeper.member.export;
+
+import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.backup.ArchivedSnapshot;
+import io.arkeeper.core.backup.LogPiece;
+import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.backup.TimelineId;
+import io.arkeeper.core.database.DatabaseState;
+import io.arkeeper.core.database.SnapshotContent;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.TimelineFiles;
+import io.arkeeper.member.database.ByteSink;
+import io.arkeeper.member.database.DatabaseFiles;
+import io.arkeeper.member.database.LogTail;
+import io.arkeeper.member.database.SnapshotTree;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+
+/**
+ * Writes the last state of a database as a backup: its newest sound snapshot, and the transactions after it up to the
+ * first damage. It builds no tree, so it needs little memory; a restore compares the digests.
+ */
+record CopyExport(DatabaseFiles files, DatabaseState state, Archive archive) {
+
+    /** Returns the last transaction of the backup. */
+    Position write() throws IOException {
+        SnapshotContent snapshot = state.snapshots().reversed().stream()
+                .filter(SnapshotContent::isSound)
+                .findFirst()
+                .orElseThrow(() -> new IOException("%s has no snapshot that can be read".formatted(files.snapshots())));
+        Path file = files.snapshots().resolve(snapshot.file());
+        Instant written = Instant.ofEpochMilli(Files.getLastModifiedTime(file).toMillis());
+        // a timeline has no moment before it began, and the times of files and transactions need not agree
+        TimelineFiles timeline = archive.files(new TimelineId(1, EnsembleId.random(new SecureRandom()), Instant.EPOCH));
+        Position start = new Position(snapshot.zxid(), written);
+        Position end = state.restorable() > start.zxid() ? writeLog(start, timeline) : writeEmptyLog(start, timeline);
+        try (InputStream tree = SnapshotTree.open(file)) {
+            ByteSink first = next(tree);
+            int parts = 0;
+            for (ByteSink part = next(tree); part.size() > 0; part = next(tree)) {
+                timeline.addZnodes(start.zxid(), ++parts, part);
+            }
+            timeline.add(new ArchivedSnapshot(start.zxid(), end, parts), first);
+        }
+        return end;
+    }
+
+    private Position writeLog(Position start, TimelineFiles timeline) throws IOException {
+        LogTail log = new LogTail(files.snapshots(), files.logs());
+        LogTail.Cursor cursor = log.after(start);
+        ByteSink records = new ByteSink();
+        while (cursor.last().zxid() < state.restorable()) {
+            long after = cursor.last().zxid();
+            records.reset();
+            cursor = log.read(cursor, state.restorable(), records, TimelineFiles.FILE_BYTES)
+                    .filter(_ -> records.size() > 0)
+                    .orElseThrow(() -> new IOException(
+                            "the log in %s cannot be read after %s".formatted(files.logs(), Zxid.text(after))));
+            timeline.add(new LogPiece(start.zxid(), after, cursor.last()), records);
+        }
+        return cursor.last();
+    }
+
+    /** A snapshot of a backup counts only with a transaction after it. */
+    private static Position writeEmptyLog(Position start, TimelineFiles timeline) throws IOException {
+        Position end = new Position(start.zxid() + 1, start.time());
+        ByteSink records = new ByteSink();
+        SnapshotTree.writeEmptyTransaction(end.zxid(), end.time().toEpochMilli(), records);
+        timeline.add(new LogPiece(start.zxid(), start.zxid(), end), records);
+        return end;
+    }
+
+    private static ByteSink next(InputStream tree) throws IOException {
+        ByteSink part = new ByteSink();
+        part.write(tree.readNBytes(TimelineFiles.FILE_BYTES));
+        return part;
+    }
+}

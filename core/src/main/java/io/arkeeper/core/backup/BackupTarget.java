@@ -2,6 +2,7 @@ package io.arkeeper.core.backup;
 
 import io.arkeeper.core.InvalidSetting;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,9 +29,20 @@ public sealed interface BackupTarget {
         }
     }
 
+    /** The target of which this is the folder {@code v1}, if its name ends so. */
+    default Optional<BackupTarget> aboveFormatFolder() {
+        return switch (this) {
+            case Folder(String path)
+            when path.matches(".+/v1") -> Optional.of(new Folder(path.replaceFirst("/v1$", "")));
+            case Bucket(String name, String prefix)
+            when prefix.matches("(.*/)?v1/") -> Optional.of(new Bucket(name, prefix.replaceFirst("v1/$", "")));
+            default -> Optional.empty();
+        };
+    }
+
     /** @param setting the name under which the user gave the text */
     static BackupTarget parse(String setting, String text) {
-        Matcher url = Pattern.compile("(?:file://|s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9]))(/\\P{Cntrl}*)?")
+        Matcher url = Pattern.compile("(?:(?i:file)://|(?i:s3)://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9]))(/\\P{Cntrl}*)?")
                 .matcher(text.strip());
         if (url.matches()) {
             List<String> steps = Stream.ofNullable(url.group(2))

@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
@@ -32,12 +33,18 @@ public record MomentParser(Instant now, ZoneId zone) {
     private static final Pattern CALENDAR = Pattern.compile(
             "(?:(?<year>\\d{4})[-/.年](?<month>\\d\\d?)[-/.月](?<day>\\d\\d?)日?|(?<word>today|yesterday))?[T ]?"
                     + "(?:(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?"
-                    + " ?(?<zone>Z|UTC|GMT|(?:UTC|GMT)?[-+][\\d:]+|[a-z]+/[-\\w/+]+)?)?",
+                    + "(?: ?(?<half>[AP])M)?"
+                    + " ?(?:(?<zone>Z|UTC|GMT|(?:UTC|GMT)?[-+][\\d:]+|[a-z]+/[-\\w/+]+)|(?<abbreviation>[a-z]{3,5}))?)?",
             Pattern.CASE_INSENSITIVE);
+    // Seconds since 1970 have ten digits from 2001 to 2286. Further digits are milliseconds and less.
+    private static final Pattern UNIX = Pattern.compile("@?(\\d{10})(?:[.,](\\d{1,9})|((?:\\d{3}){0,3}))");
 
     /** @throws InvalidSetting where the text is no moment, or a future one */
     public Moment parse(String typed) {
-        String text = Normalizer.normalize(typed, Normalizer.Form.NFKC).strip().replaceAll("\\s+", " ");
+        String text = Normalizer.normalize(typed, Normalizer.Form.NFKC)
+                .strip()
+                .replaceAll("\\s+", " ")
+                .replaceFirst("(?i)^[cmp](time|zxid) ?= ?", ""); // a whole line of zkCli's stat
         String lower = text.toLowerCase(Locale.ROOT);
         if (text.isEmpty() || text.length() > LONGEST) {
             throw unknown(typed);
@@ -48,15 +55,23 @@ public record MomentParser(Instant now, ZoneId zone) {
         if (lower.matches("0x[0-7]?[0-9a-f]{1,15}")) {
             return new Moment.AtZxid(Long.decode(lower));
         }
-        Instant time = AGO.matcher(lower).matches() ? ago(lower) : calendar(text);
+        Matcher unix = UNIX.matcher(text);
+        Instant time = unix.matches() ? unix(unix) : AGO.matcher(lower).matches() ? ago(lower) : calendar(text);
         if (time.isAfter(now.plus(CLOCKS_DIFFER))) {
             throw new InvalidSetting(
                     "--at",
                     "'%s', which is %s".formatted(text, time),
                     "a time in the past",
-                    "check the day and the time zone");
+                    unix.matches()
+                            ? "check the Unix time, or write a zxid in hexadecimal"
+                            : "check the day and the time zone");
         }
         return new Moment.AtTime(time);
+    }
+
+    private static Instant unix(Matcher digits) {
+        return Instant.ofEpochSecond(
+                Long.parseLong(digits.group(1)), nanos(Objects.requireNonNullElse(digits.group(2), digits.group(3))));
     }
 
     private Instant ago(String text) {
@@ -80,7 +95,7 @@ public record MomentParser(Instant now, ZoneId zone) {
     }
 
     private Instant calendar(String text) {
-        Matcher parts = CALENDAR.matcher(text);
+        Matcher parts = CALENDAR.matcher(PrintedDate.withNumbers(text));
         if (!parts.matches() || text.equalsIgnoreCase("T")) {
             throw unknown(text);
         }
@@ -89,7 +104,14 @@ public record MomentParser(Instant now, ZoneId zone) {
                     .map(name -> ZoneId.of(name.contains("/") ? name : name.toUpperCase(Locale.ROOT)))
                     .orElse(zone);
             LocalDateTime local = day(parts, meant)
-                    .atTime(number(parts, "hour"), number(parts, "minute"), number(parts, "second"), nanos(parts));
+                    .atTime(
+                            hour(parts),
+                            number(parts, "minute"),
+                            number(parts, "second"),
+                            nanos(Objects.requireNonNullElse(parts.group("fraction"), "")));
+            if (parts.group("abbreviation") != null) {
+                return local.toInstant(offset(text, parts.group("abbreviation"), local));
+            }
             List<ZoneOffset> offsets = meant.getRules().getValidOffsets(local);
             if (offsets.size() != 1) {
                 throw new InvalidSetting(
@@ -103,6 +125,26 @@ public record MomentParser(Instant now, ZoneId zone) {
         }
     }
 
+    private ZoneOffset offset(String text, String abbreviation, LocalDateTime local) {
+        List<ZoneOffset> offsets = new ZoneAbbreviation(abbreviation).offsets(local, zone);
+        if (offsets.size() != 1) {
+            throw new InvalidSetting("--at is '%s', but %s %s; write the offset in its place, such as +08:00"
+                    .formatted(
+                            text,
+                            abbreviation,
+                            offsets.isEmpty() ? "is no time zone on that day" : "can mean any of " + offsets));
+        }
+        return offsets.getFirst();
+    }
+
+    private static int hour(Matcher parts) {
+        int hour = number(parts, "hour");
+        return parts.group("half") == null
+                ? hour
+                : ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(hour) % 12
+                        + (parts.group("half").equalsIgnoreCase("P") ? 12 : 0);
+    }
+
     private LocalDate day(Matcher parts, ZoneId meant) {
         return parts.group("year") == null
                 ? LocalDate.ofInstant(now, meant).minusDays("yesterday".equalsIgnoreCase(parts.group("word")) ? 1 : 0)
@@ -113,9 +155,8 @@ public record MomentParser(Instant now, ZoneId zone) {
         return parts.group(group) == null ? 0 : Integer.parseInt(parts.group(group));
     }
 
-    private static int nanos(Matcher parts) {
-        return Integer.parseInt(
-                (Objects.requireNonNullElse(parts.group("fraction"), "") + "0".repeat(9)).substring(0, 9));
+    private static int nanos(String fraction) {
+        return Integer.parseInt((fraction + "0".repeat(9)).substring(0, 9));
     }
 
     private static InvalidSetting unknown(String text) {
@@ -123,6 +164,6 @@ public record MomentParser(Instant now, ZoneId zone) {
                 "--at",
                 "'" + text.substring(0, Math.min(LONGEST, text.length())) + "'",
                 "a time or a zxid",
-                "write it like '2026-03-01 14:30', '2026-03-01T14:30:00+08:00', 'yesterday 14:30', '10 minutes ago' or 0x20000004f");
+                "write it like '2026-03-01 14:30', '2026-03-01T14:30:00+08:00', 'yesterday 14:30', '10 minutes ago', a Unix time, what 'date -Ins' prints, or 0x20000004f");
     }
 }

@@ -206,13 +206,18 @@ backup:
   s3:
     # -- The S3-compatible server, such as https://s3.example.com. `networkPolicy.egress` allows its port.
     endpoint: ""
-    # -- A Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, optionally AWS_SESSION_TOKEN, and for https the server's
-    # CA as ca.crt. Members reload a changed Secret without a restart.
+    # -- A Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, optionally AWS_SESSION_TOKEN, and the server's CA as
+    # ca.crt unless that is a public one. Members reload a changed Secret without a restart.
     existingSecret: ""
     # -- Region of the bucket.
     region: us-east-1
     # -- Whether the bucket is addressed as BUCKET.HOST instead of HOST/BUCKET.
     virtualHosted: false
+    # -- The header x-amz-server-side-encryption of each file, which a bucket's policy can require: AES256, aws:kms,
+    # aws:kms:dsse, or Alibaba's KMS or SM4. Empty: the bucket's default.
+    serverSideEncryption: ""
+    # -- The id or ARN of the KMS key for `serverSideEncryption`. Empty: the server chooses the key.
+    kmsKeyId: ""
   encryption:
     # -- A Secret whose entry `key` encrypts the backup; all its entries decrypt. Keep a copy outside the cluster. Empty: no
     # encryption.

@@ -10,6 +10,11 @@ S3 and the keys also work without a target, for `arkeeper restore --from`.
 {{- end -}}
 {{- if .s3.existingSecret -}}
 {{- $variables = merge $variables (dict "S3_SECRET" "/etc/arkeeper-backup/s3" "S3_ENDPOINT" .s3.endpoint "S3_REGION" .s3.region "S3_VIRTUAL_HOSTED" (toString .s3.virtualHosted)) -}}
+{{- range $name, $value := dict "S3_ENCRYPTION" .s3.serverSideEncryption "S3_KMS_KEY" .s3.kmsKeyId -}}
+{{- if $value -}}
+{{- $_ := set $variables $name $value -}}
+{{- end -}}
+{{- end -}}
 {{- end -}}
 {{- if .encryption.existingSecret -}}
 {{- $_ := set $variables "KEYS" "/etc/arkeeper-backup/keys" -}}
@@ -88,6 +93,9 @@ backup.s3.endpoint is empty, expected the S3 server, such as https://s3.example.
 {{- end -}}
 {{- if and (hasPrefix "s3:" $backup.target) (not $backup.s3.existingSecret) }}
 backup.s3.existingSecret is empty, expected a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; set it, or give --s3-credentials to 'arkeeper up'
+{{- end -}}
+{{- if and $backup.s3.kmsKeyId (not (contains "kms" (lower (toString $backup.s3.serverSideEncryption)))) }}
+backup.s3.kmsKeyId is set, but backup.s3.serverSideEncryption uses no KMS; set that to aws:kms, or remove the key
 {{- end -}}
 {{- if gt (atoi (include "zookeeper.backupPort" .)) 65535 }}
 backup.s3.endpoint is {{ $backup.s3.endpoint }}, expected a port up to 65535; correct it

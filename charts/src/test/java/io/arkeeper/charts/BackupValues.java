@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 final class BackupValues {
     private static final String S3 =
             "backup: {target: 's3://backups/zk', retentionDays: 7, snapshotHours: 24, verifyHours: 12, encryption: {existingSecret: keys}, s3: {endpoint: 'https://s3', existingSecret: login, region: north, virtualHosted: false}}";
+    private static final String KMS =
+            S3.replace("region:", "serverSideEncryption: 'aws:kms', kmsKeyId: first, region:");
     private static final String FOLDER = "backup: {target: 'file:///backup', existingClaim: nfs}";
 
     private BackupValues() {}
@@ -23,6 +25,8 @@ final class BackupValues {
                 changed(S3, "s3.existingSecret", "login", "other", Example.POD + "volumes[3].secret.secretName"),
                 changed(S3, "s3.region", "north", "south", variable(9)),
                 changed(S3, "s3.virtualHosted", "false", "true", variable(11)),
+                changed(KMS, "s3.serverSideEncryption", "aws:kms", "aws:kms:dsse", variable(8)),
+                changed(KMS, "s3.kmsKeyId", "first", "second", variable(10)),
                 changed(S3, "encryption.existingSecret", "keys", "other", Example.POD + "volumes[2].secret.secretName"),
                 changed(S3, "retentionDays", "7", "30", variable(7)),
                 changed(S3, "snapshotHours", "24", "6", variable(12)),

@@ -123,11 +123,10 @@ public final class AotTraining {
                     "-Xms" + HEAP,
                     "-Xmx" + HEAP,
                     "io.arkeeper.member.Main"));
-            ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+            ProcessBuilder builder = withoutSettingsOfThisMachine(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile());
             Map<String, String> environment = builder.environment();
-            environment.keySet().removeIf(name -> name.startsWith("ARKEEPER_") || name.startsWith("JAVA_"));
-            environment.remove("JDK_JAVA_OPTIONS");
             environment.putAll(new HashMap<>(Map.of(
                     "ARKEEPER_POD_NAME",
                     "zk-" + ordinal,
@@ -161,7 +160,7 @@ public final class AotTraining {
             }
             List<String> command = new ArrayList<>(java);
             command.addAll(List.of("-Xmx64m", "io.arkeeper.member.client.LineClient", address + ":2181"));
-            Process client = new ProcessBuilder(command)
+            Process client = withoutSettingsOfThisMachine(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
@@ -243,5 +242,11 @@ public final class AotTraining {
                     "training the AOT cache: the member on %s never %s (%s); build with --no-aot"
                             .formatted(address, what, lastLine()));
         }
+    }
+
+    private static ProcessBuilder withoutSettingsOfThisMachine(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().removeIf(name -> name.matches("(ARKEEPER|JAVA|_JAVA|JDK_JAVA)_.*"));
+        return builder;
     }
 }

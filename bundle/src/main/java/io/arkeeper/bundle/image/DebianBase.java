@@ -1,11 +1,15 @@
 package io.arkeeper.bundle.image;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.deb.DebFile;
 import io.arkeeper.bundle.deb.VerifiedDeb;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,7 +17,7 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /**
- * The lowest layer: the C library, a static busybox to debug with, and the few files every program expects.
+ * The lowest layer: the C library, a static busybox to debug with, the public CAs, and the few files every program expects.
  *
  * <p>It has only the needed files of each package, but also the control file for scanners and the copyright file for
  * its licence.
@@ -24,7 +28,7 @@ final class DebianBase {
     static final String SUITE = "trixie";
 
     private static final List<String> PACKAGES =
-            List.of("base-files", "busybox-static", "libc-bin", "libc6", "netbase");
+            List.of("base-files", "busybox-static", "ca-certificates", "libc-bin", "libc6", "netbase");
 
     // Temurin brings its own zlib and C++ library, Debian's JDK uses the system's.
     private static final List<String> FOR_DEBIANS_JAVA = List.of("gcc-14-base", "libgcc-s1", "libstdc++6", "zlib1g");
@@ -53,6 +57,9 @@ final class DebianBase {
     // Java takes the character set of arguments and file names from the locale, and the C library brings only ASCII.
     private static final String LOCALE = "usr/lib/locale/C.utf8/";
     private static final List<String> FROM_NETBASE = List.of("etc/protocols", "etc/services", "etc/rpc");
+
+    // Mozilla's list, for an S3 server with a certificate of a public CA.
+    private static final String AUTHORITIES = "usr/share/ca-certificates/mozilla/";
 
     private final Processor processor;
 
@@ -123,12 +130,18 @@ final class DebianBase {
         DebFile file = new DebFile(deb.file());
         String name = deb.record().name();
         addStatus(tree, deb);
+        Map<String, String> authorities = new TreeMap<>();
         file.data((path, entry, content) -> {
             String merged = mergedUsr(path);
             if (wanted(name, merged)) {
                 add(tree, merged, entry, content);
+            } else if (path.startsWith(AUTHORITIES) && entry.isFile()) {
+                authorities.put(path, new String(content.readAllBytes(), UTF_8).strip() + "\n");
             }
         });
+        if (!authorities.isEmpty()) {
+            tree.file("etc/ssl/certs/ca-certificates.crt", Content.of(String.join("", authorities.values())));
+        }
     }
 
     /** dpkg's status, one file per package, where scanners expect it in images without dpkg. */

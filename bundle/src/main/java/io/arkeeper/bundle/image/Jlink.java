@@ -64,7 +64,7 @@ final class Jlink {
                 output.toString()));
         modulePath.ifPresent(path -> command.addAll(List.of("--module-path", path.toString())));
         Programs.run("linking a Java runtime", command, TIMEOUT);
-        // These are the CAs of the build machine; the trusted CAs are configured where the runtime is used.
+        // These are the CAs of the build machine; the image has those of a verified Debian package.
         Files.deleteIfExists(output.resolve("lib/security/cacerts"));
     }
 

@@ -15,8 +15,10 @@ import io.arkeeper.bundle.oci.LayoutReader;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.testing.Tool;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -211,13 +213,21 @@ class ImageIT {
     }
 
     @Test
-    void threeContainersFormAnEnsembleWithThePodsRestrictions() throws IOException {
+    void threeContainersFormAnEnsembleWithThePodsRestrictions() throws Exception {
         requireRoot();
         requireTools("skopeo", "umoci", "runc", "ip");
         tool("skopeo", "copy", "--insecure-policy", "oci-archive:" + image.file(), "oci:" + directory.resolve("l:x"));
         tool("umoci", "unpack", "--image", directory.resolve("l:x").toString(), directory.resolve("b") + "");
         Path root = directory.resolve("b/rootfs");
         assertThat(setIdFiles(root)).isEmpty();
+        assertThat(root.resolve("opt/java/lib/security/cacerts"))
+                .as("the CAs of this machine")
+                .doesNotExist();
+        try (InputStream pem = Files.newInputStream(root.resolve("etc/ssl/certs/ca-certificates.crt"))) {
+            assertThat(CertificateFactory.getInstance("X.509").generateCertificates(pem))
+                    .hasSizeGreaterThan(100)
+                    .anyMatch(authority -> authority.toString().contains("CN=Amazon Root CA 1"));
+        }
 
         try (Containers containers = new Containers(directory.resolve("containers"), root, config())) {
             containers.start();

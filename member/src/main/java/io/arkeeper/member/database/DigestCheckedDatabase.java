@@ -2,6 +2,7 @@ package io.arkeeper.member.database;
 
 import java.util.OptionalLong;
 import org.apache.jute.Record;
+import org.apache.zookeeper.server.CountingTree;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -48,7 +49,7 @@ class DigestCheckedDatabase extends ZKDatabase {
         }
     }
 
-    private final class ComparedTree extends DataTree {
+    private final class ComparedTree extends CountingTree {
 
         @Override
         public void reportDigestMismatch(long zxid) {

@@ -58,6 +58,13 @@ public final class PathMap<V> {
         return size.get();
     }
 
+    /** Counts each path once that is there from the start of the call to its end. */
+    public int countStartingWith(byte[] prefix) {
+        return segments.stream()
+                .mapToInt(segment -> segment.countStartingWith(prefix))
+                .sum();
+    }
+
     public void clear() {
         segments.forEach(Segment::clear);
     }
@@ -146,6 +153,18 @@ public final class PathMap<V> {
             size.addAndGet(-used);
             used = 0;
             allocate(FIRST_SLOTS);
+        }
+
+        synchronized int countStartingWith(byte[] prefix) {
+            int count = 0;
+            for (byte[] path : paths) {
+                if (path != null
+                        && path.length >= prefix.length
+                        && Arrays.equals(path, 0, prefix.length, prefix, 0, prefix.length)) {
+                    count++;
+                }
+            }
+            return count;
         }
 
         synchronized List<Map.Entry<String, V>> entries() {

@@ -84,6 +84,11 @@ public final class NodeHashMapImpl implements NodeHashMap {
         return nodes.entries();
     }
 
+    /** @param path not the root */
+    int countBelow(String path) {
+        return nodes.countStartingWith((path + "/").getBytes(UTF_8));
+    }
+
     @Override
     public int size() {
         return nodes.size();

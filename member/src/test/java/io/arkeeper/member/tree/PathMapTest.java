@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,12 @@ final class PathMapTest {
         assertThat(map.size()).isEqualTo(expected.size());
         assertThat(map.entries().stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)))
                 .isEqualTo(expected);
+        for (String prefix : List.of("/配置/", "/配置/12", "/配置/5999", "/配置/59999", "/配/")) {
+            assertThat(map.countStartingWith(prefix.getBytes(UTF_8)))
+                    .isEqualTo(expected.keySet().stream()
+                            .filter(path -> path.startsWith(prefix))
+                            .count());
+        }
         map.clear();
         assertThat(map.size()).isZero();
         assertThat(map.entries().iterator()).isExhausted();

@@ -398,6 +398,16 @@ imagePullSecrets: []
 # Pods
 # ---------------------------------------------------------------------------------------------------------------------
 
+# -- The label `app` of the pods and other objects: zookeeper or arkeeper. Choose arkeeper if a Service, budget, policy or
+# anti-affinity of another owner selects app=zookeeper. A change restarts the members one at a time, and cannot be undone.
+# The volume claims always have app=zookeeper.
+appLabel: zookeeper
+
+# -- Whether the chart refuses a new ensemble whose pods a Service or PodDisruptionBudget would mix with other pods. Helm
+# then needs the permission to list the namespace's pods and StatefulSets and, if one is similar, its Services and budgets.
+# A running ensemble is not checked.
+checkSelectors: true
+
 # -- More labels for the pods.
 podLabels: {}
 

@@ -11,13 +11,16 @@ app.kubernetes.io/component: {{ ternary "observer" "server" (hasKey . "observer"
 
 {{/*
 Labels that select all members of this ensemble, voters and observers, and no other pods. The pods of all versions of
-the chart have them, so that old and new pods find each other during an upgrade.
+the chart have them, so that old and new pods find each other during an upgrade. For the same reason they leave out `app`
+if it is not the usual one.
 Usage: selector: {{- include "zookeeper.memberLabels" . | nindent 4 }}
 */}}
 {{- define "zookeeper.memberLabels" -}}
 app.kubernetes.io/name: {{ include "arkeeper.name" . | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- if eq .Values.appLabel "zookeeper" }}
 app: zookeeper
+{{- end }}
 {{- with include "zookeeper.selectedEnsemble" . }}
 {{ . }}
 {{- end }}
@@ -36,10 +39,11 @@ Usage: matchLabels: {{- include "zookeeper.countedLabels" . | nindent 6 }}
 {{- end -}}
 
 {{/*
-Labels of the pod of `helm test`. It is not a member, so it has no label `app`.
+Labels of the pod of `helm test`. It is not a member, so it has no label `app`, and another name if the members are
+selected without that label.
 */}}
 {{- define "zookeeper.testLabels" -}}
-app.kubernetes.io/name: {{ include "arkeeper.name" . | quote }}
+app.kubernetes.io/name: {{ ternary (include "arkeeper.name" .) "arkeeper-test" (eq .Values.appLabel "zookeeper") | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: test
 {{- with include "zookeeper.ensembleLabel" . }}
@@ -48,11 +52,18 @@ app.kubernetes.io/component: test
 {{- end -}}
 
 {{/*
-Labels of the pods and their volumes. They are the same in all versions of the chart, because a new version must not
-restart the members, and a volume claim template cannot change.
+Labels of the pods. They are the same in all versions of the chart, because a new version must not restart the members.
 Usage: labels: {{- include "zookeeper.podLabels" . | nindent 8 }}
 */}}
 {{- define "zookeeper.podLabels" -}}
+app: {{ .Values.appLabel }}
+{{ include "arkeeper.selectorLabels" . }}
+{{- end -}}
+
+{{/*
+Labels of the volume claims. They do not depend on appLabel, because a volume claim template cannot change.
+*/}}
+{{- define "zookeeper.claimLabels" -}}
 app: zookeeper
 {{ include "arkeeper.selectorLabels" . }}
 {{- end -}}

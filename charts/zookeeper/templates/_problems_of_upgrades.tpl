@@ -20,6 +20,8 @@ admission webhook or a post-renderer may add them again.
 {{- include "zookeeper.problems.fixedServices" . -}}
 {{- include "zookeeper.problems.fixedOthers" . -}}
 {{- include "zookeeper.problems.mixedEnsembles" . -}}
+{{- include "zookeeper.problems.appLabel" . -}}
+{{- include "zookeeper.problems.selectors" . -}}
 {{- end -}}
 {{- end -}}
 

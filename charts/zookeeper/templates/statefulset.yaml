@@ -43,7 +43,7 @@ A volume claim template.
   metadata:
     name: {{ .name }}
     labels:
-      {{- include "zookeeper.podLabels" .root | nindent 6 }}
+      {{- include "zookeeper.claimLabels" .root | nindent 6 }}
   spec:
     accessModes:
       - ReadWriteOnce

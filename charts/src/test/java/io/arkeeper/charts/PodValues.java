@@ -18,6 +18,26 @@ final class PodValues {
 
     private PodValues() {}
 
+    private static String otherLabel() {
+        Stream<String> labels = Stream.concat(
+                        Stream.of(
+                                        "ConfigMap",
+                                        "PodDisruptionBudget",
+                                        "Role",
+                                        "RoleBinding",
+                                        "Service",
+                                        "ServiceAccount",
+                                        "StatefulSet")
+                                .map(kind -> kind + "/myzk-zookeeper "),
+                        Stream.of(Example.HEADLESS_SERVICE, STATEFUL_SET + "spec.template."))
+                .map(object -> object + "metadata.labels.app: zookeeper -> arkeeper");
+        Stream<String> others = Stream.of(
+                Example.CLIENT_SERVICE + "spec.selector.app: zookeeper -> absent",
+                Example.HEADLESS_SERVICE + "spec.selector.app: zookeeper -> absent",
+                TEST + "metadata.labels[app.kubernetes.io/name]: zookeeper -> arkeeper-test");
+        return String.join("\n", Stream.concat(labels, others).toList());
+    }
+
     static Stream<Example> examples() {
         return Stream.of(volumes(), placement(), life(), content()).flatMap(examples -> examples);
     }
@@ -176,6 +196,8 @@ final class PodValues {
                         "chroots: [{path: /a/b-c, acl: ['digest:a:BvJYJfpQUrJ1UW+HYAqbHnZFFHQ=:cdrwa', 'world:anyone:r']}]",
                         CONFIG + "data[chroots.properties]: absent -> "
                                 + "{\"/a/b-c\":\"digest:a:BvJYJfpQUrJ1UW+HYAqbHnZFFHQ=:cdrwa; world:anyone:r\"}"),
+                example("checkSelectors", "checkSelectors: false"),
+                example("appLabel", "appLabel: arkeeper", otherLabel()),
                 example(
                         "podLabels",
                         "podLabels: {team: search}",

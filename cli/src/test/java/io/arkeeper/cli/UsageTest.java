@@ -120,7 +120,7 @@ final class UsageTest {
     void aFormatThatDoesNotExist() {
         assertThat(run("status", "-o", "yaml").err()).isEqualTo("""
                         error: Invalid value for option '--output': expected one of [table, json] \
-                        (case-sensitive) but was 'yaml'
+                        (case-insensitive) but was 'yaml'
                         Run 'arkeeper status --help' for its usage.
                         """);
     }

@@ -28,8 +28,21 @@ public record ApiResource(String group, String version, String plural) {
 
     /** The path of one object. */
     public String path(String namespace, String name) {
-        String root = group.isEmpty() ? "/api/" + version : "/apis/%s/%s".formatted(group, version);
-        return "%s/namespaces/%s/%s/%s".formatted(root, namespace, plural, name);
+        return path(namespace) + "/" + name;
+    }
+
+    /** The path of the objects in a namespace. */
+    public String path(String namespace) {
+        return "%s/namespaces/%s/%s".formatted(root(), namespace, plural);
+    }
+
+    /** The path of the objects in all namespaces. */
+    public String path() {
+        return root() + "/" + plural;
+    }
+
+    private String root() {
+        return group.isEmpty() ? "/api/" + version : "/apis/%s/%s".formatted(group, version);
     }
 
     /** As rights name it, e.g. {@code statefulsets.apps}. */
@@ -38,7 +51,7 @@ public record ApiResource(String group, String version, String plural) {
     }
 
     /** Whether the kind is part of Kubernetes, and not of a CustomResourceDefinition. */
-    boolean isBuiltIn() {
+    public boolean isBuiltIn() {
         return !group.contains(".") || group.endsWith(".k8s.io");
     }
 }

@@ -1,5 +1,8 @@
 package io.arkeeper.cli.kube;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /** A request that the cluster did not carry out, as a sentence that says what to do. */
 public final class ClusterFailure extends RuntimeException {
 
@@ -22,6 +25,18 @@ public final class ClusterFailure extends RuntimeException {
         super(sentence);
         this.kind = kind;
         this.code = code;
+    }
+
+    /** The answer to a request; empty if the user lacks the permission for it. */
+    public static <T> Optional<T> unlessForbidden(Supplier<T> request) {
+        try {
+            return Optional.of(request.get());
+        } catch (ClusterFailure e) {
+            if (e.kind() == Kind.FORBIDDEN) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     public Kind kind() {

@@ -45,7 +45,7 @@ public final class EnsembleSnapshotReader {
 
     /** Labels of everything that belongs to a release. */
     static String selector(String name) {
-        return "labelSelector=app%3Dzookeeper,app.kubernetes.io/instance%3D" + name;
+        return "labelSelector=" + AppLabel.SELECTOR + ",app.kubernetes.io/instance%3D" + name;
     }
 
     /** A complete snapshot. */

@@ -48,11 +48,8 @@ public final class OtherChart {
     static Stream<Tree> ownObjects(HelmRelease release) {
         boolean isAlone = OWN.matcher(release.chart()).matches();
         return RenderedManifest.of(release.manifest()).objects().values().stream()
-                .filter(object -> isAlone
-                        || "zookeeper"
-                                .equals(object.tree("metadata")
-                                        .textsByKey("labels")
-                                        .get("app")));
+                .filter(object ->
+                        isAlone || AppLabel.isAmong(object.tree("metadata").textsByKey("labels")));
     }
 
     /** What created a StatefulSet with a name that this chart needs; empty if this chart did. */

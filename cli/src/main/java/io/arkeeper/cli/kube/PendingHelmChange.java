@@ -15,6 +15,8 @@ public final class PendingHelmChange {
 
     // usually one or two: a change does not wait for pods
     static final Duration CHANGE_DURATION = Duration.ofSeconds(10);
+    // the start of a change is recorded by the clock of the machine that made it
+    static final Duration CLOCKS_DIFFER = Duration.ofMinutes(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final Supplier<Optional<HelmRelease>> release;
@@ -38,12 +40,12 @@ public final class PendingHelmChange {
 
     /** The release after other changes have finished. If it is still pending, a change was interrupted. */
     public Optional<HelmRelease> await() throws InterruptedException {
-        Instant deadline = clock.instant().plus(CHANGE_DURATION); // the other machine's clock may differ
+        Instant deadline = clock.instant().plus(CHANGE_DURATION);
         boolean reported = false;
         while (true) {
             Optional<HelmRelease> now = release.get();
             boolean isBeingChanged = now.filter(HelmRelease::isPending)
-                    .map(pending -> pending.changedAt().plus(CHANGE_DURATION))
+                    .map(pending -> pending.changedAt().plus(CLOCKS_DIFFER))
                     .filter(clock.instant()::isBefore)
                     .isPresent();
             if (!isBeingChanged || !clock.instant().isBefore(deadline)) {

@@ -9,12 +9,19 @@ import io.arkeeper.cli.command.OutputFormat;
 import io.arkeeper.cli.command.ReleaseCommand;
 import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.command.ValuesOptions;
+import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.overlap.NeighbourReader;
+import io.arkeeper.cli.kube.overlap.Neighbours;
+import io.arkeeper.cli.kube.overlap.Overlaps;
+import io.arkeeper.cli.kube.overlap.Predecessor;
 import io.arkeeper.cli.kube.preflight.AuthSecretsCheck;
 import io.arkeeper.cli.kube.preflight.BackupCheck;
 import io.arkeeper.cli.kube.preflight.Check;
+import io.arkeeper.cli.kube.preflight.ClusterFacts.Node;
 import io.arkeeper.cli.kube.preflight.FactsReader;
 import io.arkeeper.cli.kube.preflight.ImageLookup;
+import io.arkeeper.cli.kube.preflight.OverlapCheck;
 import io.arkeeper.cli.kube.preflight.PlacementCheck;
 import io.arkeeper.cli.kube.preflight.Preflight;
 import io.arkeeper.cli.kube.preflight.Requirements;
@@ -29,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,7 +47,8 @@ import picocli.CommandLine.Option;
             "Check whether the cluster can run the ensemble, and change nothing.",
             "",
             "Checks the cluster's version, your rights, nodes, free CPU and memory, storage classes, claims of an"
-                    + " earlier release, quotas, Pod Security, the image and DNS. A check that you have no right to"
+                    + " earlier release, quotas, Pod Security, the image, DNS, and objects of other owners that select or"
+                    + " repel the members. A check that you have no right to"
                     + " make is a warning."
         },
         mixinStandardHelpOptions = true,
@@ -97,23 +106,70 @@ public final class PreflightCommand extends ReleaseCommand {
 
     static PreflightReport check(
             Connection connection, ReleaseName name, RenderedManifest manifest, boolean createNamespace) {
+        FactsReader facts = facts(connection);
+        CompletableFuture<List<Check>> overlaps = ParallelRequests.ask(() -> overlaps(
+                connection,
+                name,
+                manifest,
+                facts,
+                new NeighbourReader(connection.cluster(), connection.namespace()).predecessor(name.text())));
+        List<Check> all = new ArrayList<>(requirements(connection, name, manifest, facts, createNamespace));
+        all.addAll(ParallelRequests.answer(overlaps));
+        return new PreflightReport(all);
+    }
+
+    /** All checks but those of {@link #overlaps}. */
+    static List<Check> requirements(
+            Connection connection,
+            ReleaseName name,
+            RenderedManifest manifest,
+            FactsReader facts,
+            boolean createNamespace) {
         Requirements needs = Requirements.of(name.text(), manifest);
-        List<Check> checks = Preflight.check(
-                needs, facts(connection).read(needs, connection.snapshots(name)::release), createNamespace);
-        List<Check> all = new ArrayList<>(checks);
+        List<Check> all = new ArrayList<>(
+                Preflight.check(needs, facts.read(needs, connection.snapshots(name)::release), createNamespace));
         all.addAll(secrets(connection, name, manifest));
         all.addAll(TranslatedValuesCheck.of(manifest));
-        return new PreflightReport(all);
+        return all;
+    }
+
+    /** Checks only the objects of other owners that select or repel the members. */
+    static List<Check> overlaps(
+            Connection connection, ReleaseName name, RenderedManifest manifest, FactsReader facts, Predecessor old) {
+        Requirements needs = Requirements.of(name.text(), manifest);
+        Neighbours around = facts.neighbours();
+        return OverlapCheck.of(
+                Overlaps.of(name.text(), connection.namespace(), manifest, around, old),
+                needs,
+                facts.nodes(needs),
+                around.unlisted());
+    }
+
+    /** Warns of what would select the members of a running ensemble once they have these labels. */
+    static List<Check> labels(Connection connection, ReleaseName name, RenderedManifest manifest) {
+        NeighbourReader reader = new NeighbourReader(connection.cluster(), connection.namespace());
+        return OverlapCheck.ofNewLabels(Overlaps.of(
+                name.text(),
+                connection.namespace(),
+                manifest,
+                reader.read(() -> Optional.of(List.of())),
+                reader.predecessor(name.text())));
     }
 
     /** Checks only whether members that do not run yet will find a node. */
     static List<Check> placement(
             Connection connection, ReleaseName name, RenderedManifest manifest, Set<String> hosts) {
         Requirements needs = Requirements.of(name.text(), manifest);
-        return PlacementCheck.of(needs, facts(connection).nodes(needs), hosts);
+        FactsReader facts = facts(connection);
+        Optional<List<Node>> nodes = facts.nodes(needs);
+        Overlaps overlaps =
+                Overlaps.of(name.text(), connection.namespace(), manifest, facts.neighbours(), Predecessor.NONE);
+        List<Check> checks = new ArrayList<>(PlacementCheck.of(needs, nodes, hosts));
+        checks.addAll(OverlapCheck.ofNewMembers(overlaps, needs, nodes, hosts));
+        return checks;
     }
 
-    private static FactsReader facts(Connection connection) {
+    static FactsReader facts(Connection connection) {
         return new FactsReader(connection.cluster(), connection.namespace(), new ImageLookup(REGISTRY_TIMEOUT)::at);
     }
 

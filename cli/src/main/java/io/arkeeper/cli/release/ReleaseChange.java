@@ -30,6 +30,7 @@ import io.arkeeper.cli.local.release.HelmReleases;
 import io.arkeeper.cli.local.release.HelmReleases.HelmFailure;
 import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.cli.terminal.Stopwatch;
+import io.arkeeper.core.InvalidSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -38,7 +39,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -54,7 +54,8 @@ final class ReleaseChange {
     private final Supplier<ChartRenderer> chart;
     private final ReleaseGuard guard;
     private final String command;
-    private OptionalInt takenOver = OptionalInt.empty();
+    // Helm's newest record, which each plan is based on
+    private Optional<HelmRelease> seen = Optional.empty();
 
     /** @param command the command to run again if this one is refused, such as {@code upgrade} */
     ReleaseChange(
@@ -140,22 +141,49 @@ final class ReleaseChange {
             out.flush();
         }
 
-        void carryOut() throws InterruptedException {
-            HelmReleases helm = new HelmReleases(
-                    cli.installation().chart(),
-                    cli.installation().helmLibrary(),
-                    connection.kubeconfig().document());
-            unlock();
-            try {
-                helm.upgrade(name.text(), connection.namespace(), values);
+        /** Plans once more, because members may have failed, or objects been edited, while a question was open. */
+        boolean isStillRight() {
+            if (guard.hasChangedSince(seen)) {
+                return false;
+            }
+            Planned again = ReleaseChange.this.plan(release, values);
+            return again.plan.lines().equals(plan.lines()) && again.now.edits().equals(now.edits());
+        }
+
+        /** @return false if another change came first; nothing was changed then */
+        boolean carryOut() {
+            if (guard.hasChangedSince(seen)) {
+                return false;
+            }
+            seen.filter(HelmRelease::isPending).ifPresent(ReleaseChange.this::unlock);
+            try (PinnedChart pinned = PinnedChart.of(cli.installation().chart(), release.revision() + 1)) {
+                new HelmReleases(
+                                pinned.directory(),
+                                cli.installation().helmLibrary(),
+                                connection.kubeconfig().document())
+                        .upgrade(name.text(), connection.namespace(), values);
+                return true;
             } catch (HelmFailure e) {
-                if (!e.isConcurrentChange()) {
+                if (e.isConcurrentChange()) {
+                    return false;
+                }
+                throw e;
+            } catch (InvalidSettings e) {
+                if (connection
+                        .snapshots(name)
+                        .release()
+                        .map(HelmRelease::revision)
+                        .equals(Optional.of(release.revision()))) {
                     throw e;
                 }
-                unlock(); // two changes started at the same moment: the later one wins
-                helm.upgrade(name.text(), connection.namespace(), values);
+                return false; // the pinned chart has refused
             }
         }
+    }
+
+    /** @see ReleaseGuard#untilNoneInterferes */
+    void untilNoneInterferes(ReleaseGuard.Attempt attempt) throws InterruptedException {
+        guard.untilNoneInterferes(command, out, attempt);
     }
 
     /** @throws CommandFailure if the change cannot work; nothing was changed then */
@@ -193,6 +221,9 @@ final class ReleaseChange {
         refuseWhatTheApiServerRefuses(before, after, live, plan);
         List<Check> checks = new ArrayList<>(secrets);
         checks.addAll(placement(now, after));
+        if (!podLabels(after).equals(podLabels(before))) {
+            checks.addAll(PreflightCommand.labels(connection, name, after));
+        }
         return new Planned(values, plan, release, now, checks);
     }
 
@@ -226,6 +257,12 @@ final class ReleaseChange {
                             .map(refusal -> refusal + "; nothing was changed")
                             .toList());
         }
+    }
+
+    private static List<Map<String, String>> podLabels(RenderedManifest manifest) {
+        return manifest.ofKind("StatefulSet").stream()
+                .map(set -> set.tree("spec").tree("template").tree("metadata").textsByKey("labels"))
+                .toList();
     }
 
     /** Empty if every member is on a node already. */
@@ -352,9 +389,8 @@ final class ReleaseChange {
     HelmRelease settled(boolean takeOver, boolean dryRun) throws InterruptedException {
         HelmRelease release = installed(connection.awaitOtherChanges(name, this::sayWaiting));
         guard.refuseOtherChart(release, "upgrade");
-        if (takeOver) {
-            takenOver = OptionalInt.of(release.revision());
-        } else if (!dryRun && release.remedy() != Remedy.UNINSTALL) {
+        seen = Optional.of(release);
+        if (!takeOver && !dryRun && release.remedy() != Remedy.UNINSTALL) {
             guard.refuseUnderWay(release, command);
         }
         return switch (release.remedy()) {
@@ -412,23 +448,15 @@ final class ReleaseChange {
     }
 
     /** Removes the pending state of an interrupted change: Helm refuses to change the release while it is there. */
-    private void unlock() throws InterruptedException {
-        Optional<HelmRelease> pending =
-                connection.awaitOtherChanges(name, this::sayWaiting).filter(HelmRelease::isPending);
-        if (pending.isPresent()) {
-            HelmRelease left = pending.get();
-            if (takenOver.isEmpty() || takenOver.getAsInt() != left.revision()) {
-                guard.refuseUnderWay(left, command); // it started after this command read the release
-            }
-            boolean isTheOnlyOne = connection.snapshots(name).endedRelease().isEmpty();
-            HelmRecord.unlock(
-                    left,
-                    // a removal is recorded in the revision it removes
-                    isTheOnlyOne || left.remedy() == Remedy.UNINSTALL,
-                    connection.cluster(),
-                    connection.namespace(),
-                    name.text());
-        }
+    private void unlock(HelmRelease left) {
+        boolean isTheOnlyOne = connection.snapshots(name).endedRelease().isEmpty();
+        HelmRecord.unlock(
+                left,
+                // a removal is recorded in the revision it removes
+                isTheOnlyOne || left.remedy() == Remedy.UNINSTALL,
+                connection.cluster(),
+                connection.namespace(),
+                name.text());
     }
 
     private void sayWaiting(HelmRelease release) {

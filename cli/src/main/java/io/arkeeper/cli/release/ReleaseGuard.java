@@ -7,9 +7,53 @@ import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.kube.HelmRelease;
 import io.arkeeper.cli.kube.OtherChart;
+import java.io.PrintWriter;
+import java.util.Optional;
 
-/** Refuses to change a release that another chart made, or that another Helm process may be changing. */
+/** Refuses to change a release that another chart made, or that another process is changing or has changed. */
 record ReleaseGuard(Connection connection, ReleaseName name, CliContext cli) {
+
+    private static final int MOST_ATTEMPTS = 3;
+
+    /** Reads the release, plans a change and carries it out. */
+    interface Attempt {
+
+        /**
+         * @param isFirst false if another change has come first: {@code --take-over} was not meant for that one
+         * @return false if another change came first; nothing was changed then
+         */
+        boolean make(boolean isFirst) throws InterruptedException;
+    }
+
+    /** A plan from before another change would undo that change, so the whole attempt is repeated. */
+    void untilNoneInterferes(String command, PrintWriter out, Attempt attempt) throws InterruptedException {
+        for (int number = 1; !attempt.make(number == 1); number++) {
+            if (number == MOST_ATTEMPTS) {
+                throw changedMeanwhile(command);
+            }
+            out.printf("%s was changed in the meantime; planning again%n", name);
+            out.flush();
+        }
+    }
+
+    /** @param seen Helm's newest record, as it was read before */
+    boolean hasChangedSince(Optional<HelmRelease> seen) {
+        return !connection.snapshots(name).release().equals(seen);
+    }
+
+    /** For a command that does not plan again. */
+    void refuseChangeSince(Optional<HelmRelease> seen, String command) {
+        if (hasChangedSince(seen)) {
+            throw changedMeanwhile(command);
+        }
+    }
+
+    private CommandFailure changedMeanwhile(String command) {
+        return new CommandFailure(
+                ExitCode.ALREADY_RUNNING,
+                "another command changed %s in %s in the meantime; run '%s' again with the same options. Nothing was changed."
+                        .formatted(name, connection.place(), line(command)));
+    }
 
     /** An upgrade with this chart alone would remove the other parts of the release. */
     void refuseOtherChart(HelmRelease release, String command) {

@@ -103,21 +103,22 @@ public final class ScaleCommand extends ReleaseCommand {
                     spec.commandLine().getOut(),
                     stopwatch,
                     helm::join);
-            HelmRelease release = change.settled(takeOver.given, dryRun);
-            Planned planned = change.plan(release, values(release));
-            refuseRestarts(planned, connection);
-            planned.show();
-            if (!skipPreflight && !planned.misfits().isEmpty()) {
-                throw new CommandFailure(ExitCode.CLUSTER_UNFIT, misfits(planned));
-            }
-            if (dryRun) {
-                return ExitCode.OK;
-            }
-            if (planned.isNeeded()) {
-                planned.carryOut();
-            }
-            return change.watch().expecting(servers).untilItServes(Duration.ofSeconds(timeoutSeconds));
+            change.untilNoneInterferes(isFirst -> scale(change, connection, isFirst));
+            return dryRun
+                    ? ExitCode.OK
+                    : change.watch().expecting(servers).untilItServes(Duration.ofSeconds(timeoutSeconds));
         }
+    }
+
+    private boolean scale(ReleaseChange change, Connection connection, boolean isFirst) throws InterruptedException {
+        HelmRelease release = change.settled(takeOver.given && isFirst, dryRun);
+        Planned planned = change.plan(release, values(release));
+        refuseRestarts(planned, connection);
+        planned.show();
+        if (!skipPreflight && !planned.misfits().isEmpty()) {
+            throw new CommandFailure(ExitCode.CLUSTER_UNFIT, misfits(planned));
+        }
+        return dryRun || !planned.isNeeded() || planned.carryOut();
     }
 
     private static List<String> misfits(Planned planned) {

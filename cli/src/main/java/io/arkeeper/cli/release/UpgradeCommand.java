@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
             "3:it would cost the quorum now: members would restart while others are down or being removed",
             "4:no quorum, so no member can join or leave",
             "5:not installed",
-            "6:another Helm may be changing it",
+            "6:another Helm may be changing it, or other changes came first three times",
             "8:a member ended with a failure that a restart will not fix",
             "10:not all members were ready in time",
             "14:the cluster cannot be reached, or fails",
@@ -85,21 +85,23 @@ public final class UpgradeCommand extends ReleaseCommand {
         try (Connection connection = where.connect(cli, kubeconfig)) {
             ReleaseChange change = new ReleaseChange(
                     "upgrade", connection, name, cli, spec.commandLine().getOut(), stopwatch, helm::join);
-            HelmRelease release = change.settled(takeOver.given, dryRun);
-            ChartValues values = resetValues ? given.read() : given.read(ReleaseChange.values(release));
-            Planned planned = change.plan(release, values);
-            planned.show();
-            if (dryRun) {
-                return ExitCode.OK;
-            }
-            if (planned.isNeeded()) {
-                if (!yes) {
-                    new Confirmation(spec.commandLine().getOut(), cli.input())
-                            .require("This changes %s in %s.".formatted(name, connection.place()));
-                }
-                planned.carryOut();
-            }
-            return change.watch().untilItServes(Duration.ofSeconds(timeoutSeconds));
+            change.untilNoneInterferes(isFirst -> upgrade(change, connection, isFirst));
+            return dryRun ? ExitCode.OK : change.watch().untilItServes(Duration.ofSeconds(timeoutSeconds));
         }
+    }
+
+    private boolean upgrade(ReleaseChange change, Connection connection, boolean isFirst) throws InterruptedException {
+        HelmRelease release = change.settled(takeOver.given && isFirst, dryRun);
+        ChartValues values = resetValues ? given.read() : given.read(ReleaseChange.values(release));
+        Planned planned = change.plan(release, values);
+        planned.show();
+        if (dryRun || !planned.isNeeded()) {
+            return true;
+        }
+        if (!yes) {
+            new Confirmation(spec.commandLine().getOut(), cli.input())
+                    .require("This changes %s in %s.".formatted(name, connection.place()));
+        }
+        return (yes || planned.isStillRight()) && planned.carryOut();
     }
 }

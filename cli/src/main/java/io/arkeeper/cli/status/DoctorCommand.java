@@ -9,11 +9,13 @@ import io.arkeeper.cli.command.ReleaseCommand;
 import io.arkeeper.cli.kube.EnsembleSnapshot;
 import io.arkeeper.cli.kube.doctor.Doctor;
 import io.arkeeper.cli.kube.doctor.Doctor.Finding;
+import io.arkeeper.cli.kube.doctor.OverlapFindings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,8 +25,8 @@ import picocli.CommandLine.Option;
         description = {
             "Explain why an ensemble in the cluster is not healthy, and what to do.",
             "",
-            "Reads the pods, their events, the volume claims, Helm's records and the members' own reports. Changes"
-                    + " nothing. The exit codes are those of `status`."
+            "Reads the pods, their events, the volume claims, Helm's records, the members' own reports and the"
+                    + " objects that select them. Changes nothing. The exit codes are those of `status`."
         },
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
@@ -61,7 +63,10 @@ public final class DoctorCommand extends ReleaseCommand {
         try (Connection connection = where.connect(cli)) {
             EnsembleSnapshot snapshot = connection.snapshots(name).read();
             StatusReport status = new ClusterStatus(snapshot).report();
-            List<Finding> findings = Doctor.examine(snapshot);
+            List<Finding> findings = Stream.concat(
+                            OverlapFindings.of(snapshot, connection.cluster()).stream(),
+                            Doctor.examine(snapshot).stream())
+                    .toList();
             switch (format) {
                 case json ->
                     out.println(JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(map(status, findings)));

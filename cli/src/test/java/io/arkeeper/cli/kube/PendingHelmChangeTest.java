@@ -32,12 +32,21 @@ class PendingHelmChangeTest {
         Optional<HelmRelease> release = await(() -> release("pending-upgrade"));
 
         assertThat(release).map(HelmRelease::status).contains("pending-upgrade");
-        assertThat(waited).isEqualTo(PendingHelmChange.CHANGE_DURATION.minusSeconds(1));
+        assertThat(waited).isEqualTo(PendingHelmChange.CHANGE_DURATION);
+    }
+
+    @Test
+    void aChangeFromAMachineWhoseClockIsBehindIsWaitedFor() throws Exception {
+        now = BEGUN.plusSeconds(300);
+
+        Optional<HelmRelease> release = await(() -> release(waited.toSeconds() < 2 ? "pending-upgrade" : "deployed"));
+
+        assertThat(release).map(HelmRelease::status).contains("deployed");
     }
 
     @Test
     void anOldOneIsNotWaitedFor() throws Exception {
-        now = BEGUN.plusSeconds(60);
+        now = BEGUN.plus(PendingHelmChange.CLOCKS_DIFFER);
 
         await(() -> release("pending-install"));
 

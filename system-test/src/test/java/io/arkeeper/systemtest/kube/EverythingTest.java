@@ -29,6 +29,8 @@ final class EverythingTest {
     /** The test that sets a value, by the value's path. */
     private static final Map<String, String> SET_BY = Map.ofEntries(
             Map.entry("servers", "ScaleIT"),
+            Map.entry("appLabel", "OverlapIT"),
+            Map.entry("checkSelectors", "OverlapIT"),
             Map.entry("tls.enabled", "TlsIT"),
             Map.entry("tls.plaintextClients", "TlsIT"),
             Map.entry("tls.selfSignedDays", "TlsIT"),

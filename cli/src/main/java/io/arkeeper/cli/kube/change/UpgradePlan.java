@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.change;
 
+import io.arkeeper.cli.kube.AppLabel;
 import io.arkeeper.cli.kube.ChartSecrets;
 import io.arkeeper.cli.kube.ChartSecrets.Renewal;
 import io.arkeeper.cli.kube.Quantity;
@@ -158,6 +159,11 @@ public record UpgradePlan(
         Tree old = before.get().tree("spec");
         Tree updated = after.get().tree("spec");
         List<String> refusals = new ArrayList<>(volumes(old, updated));
+        if (AppLabel.OTHER.equals(appLabel(old)) && AppLabel.USUAL.equals(appLabel(updated))) {
+            refusals.add(
+                    "appLabel is arkeeper and would become zookeeper, but then the Services would select none of the"
+                            + " running members; keep it as it is");
+        }
         for (String field : List.of("serviceName", "podManagementPolicy", "selector")) {
             TreeDiff.between(old.asMap().get(field), updated.asMap().get(field)).stream()
                     .map(change -> "%s%s is %s and would become %s, which Kubernetes does not allow; keep it as it is"
@@ -169,6 +175,10 @@ public record UpgradePlan(
                     .forEach(refusals::add);
         }
         return refusals;
+    }
+
+    private static String appLabel(Tree spec) {
+        return spec.tree("template").tree("metadata").textsByKey("labels").getOrDefault(AppLabel.KEY, "");
     }
 
     private static List<String> volumes(Tree old, Tree updated) {

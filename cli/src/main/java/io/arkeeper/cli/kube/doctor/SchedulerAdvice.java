@@ -8,6 +8,10 @@ import java.util.regex.Pattern;
  * the cause is read from the messages of its plugins; the first match counts.
  */
 enum SchedulerAdvice {
+    REPELLED(
+            "existing pods anti-affinity rules",
+            "pods on the free nodes have a required anti-affinity against the members, which antiAffinity cannot change:"
+                    + " add a node, or set appLabel=arkeeper if they select app=zookeeper"),
     SHARES_NO_NODE(
             "pods? anti-affinity rules",
             "there are fewer usable nodes than members: add or uncordon a node, or set antiAffinity=soft"),
@@ -37,6 +41,10 @@ enum SchedulerAdvice {
     SchedulerAdvice(String pattern, String advice) {
         this.pattern = Pattern.compile(pattern);
         this.advice = advice;
+    }
+
+    static boolean namesAntiAffinity(String message) {
+        return SHARES_NO_NODE.pattern.matcher(message).find();
     }
 
     /** @param message of the pod's condition PodScheduled */

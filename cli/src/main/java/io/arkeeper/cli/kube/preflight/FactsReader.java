@@ -1,14 +1,16 @@
 package io.arkeeper.cli.kube.preflight;
 
+import static io.arkeeper.cli.kube.ClusterFailure.unlessForbidden;
 import static io.arkeeper.cli.kube.ParallelRequests.answer;
 import static io.arkeeper.cli.kube.ParallelRequests.ask;
 
 import io.arkeeper.cli.kube.ClaimView;
 import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.ClusterFailure;
 import io.arkeeper.cli.kube.EnsembleSet;
 import io.arkeeper.cli.kube.HelmRelease;
 import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.overlap.NeighbourReader;
+import io.arkeeper.cli.kube.overlap.Neighbours;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Node;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Quota;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.StorageClass;
@@ -32,6 +34,8 @@ public final class FactsReader {
     private final Cluster cluster;
     private final String namespace;
     private final BiFunction<String, Map<String, byte[]>, ImageAnswer> look;
+    // the largest list of a cluster is read once
+    private Optional<CompletableFuture<Optional<List<Tree>>>> allPods = Optional.empty();
 
     /** @param look asks the image's registry, with the pull secrets' contents by their names */
     public FactsReader(Cluster cluster, String namespace, BiFunction<String, Map<String, byte[]>, ImageAnswer> look) {
@@ -43,25 +47,25 @@ public final class FactsReader {
     public ClusterFacts read(Requirements needs, Supplier<Optional<HelmRelease>> release) {
         CompletableFuture<String> version = ask(this::version);
         CompletableFuture<Optional<Optional<Tree>>> space =
-                ask(() -> visible(() -> cluster.get("/api/v1/namespaces/" + namespace)));
+                ask(() -> unlessForbidden(() -> cluster.get("/api/v1/namespaces/" + namespace)));
         CompletableFuture<Optional<List<Node>>> nodes = ask(() -> nodes(needs));
         CompletableFuture<Optional<List<StorageClass>>> classes =
-                ask(() -> visible(() -> cluster.list("/apis/storage.k8s.io/v1/storageclasses").stream()
+                ask(() -> unlessForbidden(() -> cluster.list("/apis/storage.k8s.io/v1/storageclasses").stream()
                         .map(FactsReader::storageClass)
                         .toList()));
         CompletableFuture<Optional<List<Quota>>> quotas =
-                ask(() -> visible(() -> cluster.list(here("resourcequotas")).stream()
+                ask(() -> unlessForbidden(() -> cluster.list(here("resourcequotas")).stream()
                         .map(FactsReader::quota)
                         .toList()));
         CompletableFuture<Optional<String>> usualPriority = ask(this::usualPriorityClass);
         CompletableFuture<Optional<List<ClaimView>>> claims =
-                ask(() -> visible(() -> cluster.list(here("persistentvolumeclaims")).stream()
+                ask(() -> unlessForbidden(() -> cluster.list(here("persistentvolumeclaims")).stream()
                         .map(ClaimView::of)
                         .toList()));
-        CompletableFuture<Optional<Boolean>> dns = ask(() -> visible(() ->
+        CompletableFuture<Optional<Boolean>> dns = ask(() -> unlessForbidden(() ->
                 cluster.get("/api/v1/namespaces/kube-system/services/kube-dns").isPresent()));
         CompletableFuture<Optional<HelmRelease>> known = ask(release);
-        CompletableFuture<Optional<Boolean>> deletesClaims = ask(() -> visible(() -> cluster
+        CompletableFuture<Optional<Boolean>> deletesClaims = ask(() -> unlessForbidden(() -> cluster
                 .list("/apis/apps/v1/namespaces/%s/statefulsets?fieldSelector=metadata.name%%3D%s"
                         .formatted(namespace, needs.statefulSet()))
                 .stream()
@@ -99,7 +103,9 @@ public final class FactsReader {
     }
 
     private Optional<String> usualPriorityClass() {
-        return visible(() -> cluster.list("/apis/scheduling.k8s.io/v1/priorityclasses")).orElse(List.of()).stream()
+        return unlessForbidden(() -> cluster.list("/apis/scheduling.k8s.io/v1/priorityclasses"))
+                .orElse(List.of())
+                .stream()
                 .filter(found -> found.isTrue("globalDefault"))
                 .map(found -> found.tree("metadata").requiredText("name"))
                 .findFirst();
@@ -111,12 +117,21 @@ public final class FactsReader {
 
     /** The nodes alone, without what members have requested on them; empty if the user may not list them. */
     public Optional<List<Node>> nodes(Requirements needs) {
-        CompletableFuture<Optional<List<Tree>>> pods = ask(() -> visible(
-                () -> cluster.list("/api/v1/pods?fieldSelector=status.phase%21%3DSucceeded,status.phase%21%3DFailed")));
-        Optional<List<Tree>> nodes = visible(() -> cluster.list("/api/v1/nodes"));
+        CompletableFuture<Optional<List<Tree>>> pods = allPods();
+        Optional<List<Tree>> nodes = unlessForbidden(() -> cluster.list("/api/v1/nodes"));
         Optional<List<Tree>> others = answer(pods)
                 .map(all -> all.stream().filter(pod -> !isOwn(pod, needs)).toList());
         return nodes.map(list -> list.stream().map(node -> node(node, others)).toList());
+    }
+
+    /** The objects and pods that may select or repel the members. */
+    public Neighbours neighbours() {
+        return new NeighbourReader(cluster, namespace).read(() -> answer(allPods()));
+    }
+
+    private synchronized CompletableFuture<Optional<List<Tree>>> allPods() {
+        allPods = allPods.or(() -> Optional.of(ask(new NeighbourReader(cluster, namespace)::allPods)));
+        return allPods.orElseThrow();
     }
 
     /** A member that runs already needs no further resources. */
@@ -178,7 +193,7 @@ public final class FactsReader {
     private Map<String, Optional<Tree>> secrets(Requirements needs) {
         Map<String, Optional<Tree>> found = new LinkedHashMap<>();
         for (String secret : needs.pullSecrets()) {
-            Optional<Optional<Tree>> seen = visible(() -> cluster.get(here("secrets/" + secret)));
+            Optional<Optional<Tree>> seen = unlessForbidden(() -> cluster.get(here("secrets/" + secret)));
             // without the right to read it, it is not known to be missing
             if (seen.isEmpty() || seen.get().isPresent()) {
                 found.put(secret, seen.flatMap(there -> there));
@@ -200,16 +215,5 @@ public final class FactsReader {
         secrets.forEach(
                 (name, secret) -> secret.flatMap(PullSecret::config).ifPresent(config -> logins.put(name, config)));
         return Optional.of(look.apply(needs.image(), logins));
-    }
-
-    private static <T> Optional<T> visible(Supplier<T> question) {
-        try {
-            return Optional.of(question.get());
-        } catch (ClusterFailure e) {
-            if (e.kind() == ClusterFailure.Kind.FORBIDDEN) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 }

@@ -11,6 +11,7 @@ final class SchedulerAdviceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             1 node(s) were unschedulable, 2 node(s) didn't match pod anti-affinity rules         | there are fewer usable nodes
+            3 node(s) didn't satisfy existing pods anti-affinity rules                           | pods on the free nodes have a required
             1 node(s) had untolerated taint {a: b}, 2 Insufficient memory                        | no node has enough free memory
             3 node(s) had volume node affinity conflict                                          | its volume belongs to a node or zone
             3 node(s) didn't match PersistentVolume's node affinity                              | its volume belongs to a node or zone

@@ -1,0 +1,110 @@
+package io.arkeeper.cli.kube.overlap;
+
+import static io.arkeeper.cli.kube.ClusterFailure.unlessForbidden;
+import static io.arkeeper.cli.kube.ParallelRequests.answer;
+import static io.arkeeper.cli.kube.ParallelRequests.ask;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.kube.Cluster;
+import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.overlap.Neighbours.Pod;
+import io.arkeeper.cli.local.release.Tree;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads {@link Neighbours}, all at the same time. What the user may not list is left out. */
+public record NeighbourReader(Cluster cluster, String namespace) {
+
+    private static final String UNFINISHED = "?fieldSelector=status.phase%21%3DSucceeded,status.phase%21%3DFailed";
+
+    /** The unfinished pods of all namespaces; empty if the user may not list them. */
+    public Optional<List<Tree>> allPods() {
+        return unlessForbidden(() -> cluster.list("/api/v1/pods" + UNFINISHED));
+    }
+
+    /** @param allPods the result of {@link #allPods()}, which is large; no pods if other namespaces do not matter */
+    public Neighbours read(Supplier<Optional<List<Tree>>> allPods) {
+        Map<SelectingKind, CompletableFuture<Optional<List<Tree>>>> asked = new EnumMap<>(SelectingKind.class);
+        Stream.of(SelectingKind.values()).forEach(kind -> asked.put(kind, ask(() -> list(kind))));
+        CompletableFuture<Optional<List<Tree>>> here = ask(
+                () -> unlessForbidden(() -> cluster.list("/api/v1/namespaces/" + namespace + "/pods" + UNFINISHED)));
+        CompletableFuture<Optional<Map<String, String>>> labels = ask(() -> unlessForbidden(this::namespaceLabels));
+        Optional<List<Tree>> everywhere = allPods.get();
+
+        List<Selecting> objects = new ArrayList<>();
+        List<String> unlisted = new ArrayList<>();
+        asked.forEach((kind, list) -> answer(list)
+                .ifPresentOrElse(
+                        items -> items.forEach(item -> objects.add(new Selecting(kind, item))),
+                        () -> unlisted.add(kind.resource.plural())));
+        if (answer(here).isEmpty()) {
+            unlisted.add("pods");
+        } else if (everywhere.isEmpty()) {
+            unlisted.add("pods of other namespaces");
+        }
+        List<Pod> pods = Stream.concat(pods(answer(here)), pods(everywhere).filter(pod -> !pod.namespace()
+                        .equals(namespace)))
+                .toList();
+        return new Neighbours(objects, pods, answer(labels), unlisted);
+    }
+
+    /** The StatefulSet that the release adopts or has adopted, by the record of {@code adopt}. */
+    public Predecessor predecessor(String release) {
+        return unlessForbidden(
+                        () -> cluster.get("/api/v1/namespaces/%s/configmaps/%s-adoption".formatted(namespace, release)))
+                .flatMap(found -> found)
+                .flatMap(found -> found.tree("data").text("adoption.json"))
+                .flatMap(NeighbourReader::oldSet)
+                .map(Predecessor::followed)
+                .orElse(Predecessor.NONE);
+    }
+
+    private static Optional<String> oldSet(String adoption) {
+        try {
+            return Tree.of("adoption.json", JSON.std.mapFrom(adoption)).scalar("old");
+        } catch (IOException e) {
+            return Optional.empty(); // not written by this command
+        }
+    }
+
+    private Map<String, String> namespaceLabels() {
+        return cluster.get("/api/v1/namespaces/" + namespace)
+                .map(found -> found.tree("metadata").textsByKey("labels"))
+                .orElse(Map.of(Neighbours.NAMESPACE_NAME, namespace));
+    }
+
+    private Stream<Pod> pods(Optional<List<Tree>> listed) {
+        return listed.orElse(List.of()).stream()
+                .filter(pod -> !pod.tree("metadata").has("deletionTimestamp"))
+                .map(pod -> new Pod(
+                        pod.tree("metadata").text("namespace").orElse(namespace),
+                        pod.tree("metadata").requiredText("name"),
+                        pod.tree("metadata").textsByKey("labels"),
+                        pod.tree("spec")));
+    }
+
+    private Optional<List<Tree>> list(SelectingKind kind) {
+        if (kind.resource.isBuiltIn()) {
+            return unlessForbidden(() -> cluster.list(kind.resource.path(namespace)));
+        }
+        Optional<List<Tree>> everywhere =
+                kind.effect == SelectingKind.Effect.SCRAPES ? custom(kind.resource.path()) : Optional.empty();
+        return everywhere.or(() -> custom(kind.resource.path(namespace))).or(() -> Optional.of(List.of()));
+    }
+
+    /** The API server also denies kinds that it does not have, and a kind's webhook may be down. */
+    private Optional<List<Tree>> custom(String path) {
+        try {
+            return Optional.of(cluster.list(path));
+        } catch (ClusterFailure e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.arkeeper.cli.kube.overlap;
+
+import io.arkeeper.cli.kube.LabelSelector;
+import io.arkeeper.cli.local.release.Tree;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What runs around an ensemble, as far as the user may list it.
+ *
+ * @param objects of any owner
+ * @param pods of any owner and namespace, without those that have ended or are being deleted
+ * @param namespaceLabels of the ensemble's namespace; empty if the user may not read it
+ * @param unlisted the resources that the user may not list
+ */
+public record Neighbours(
+        List<Selecting> objects, List<Pod> pods, Optional<Map<String, String>> namespaceLabels, List<String> unlisted) {
+
+    static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
+
+    private static final int MOST_NAMES = 3;
+
+    /** A pod. */
+    record Pod(String namespace, String name, Map<String, String> labels, Tree spec) {}
+
+    /**
+     * The pods or Services of other owners that a selector matches.
+     *
+     * @param words such as "the pods zoo-0 and zoo-1"
+     */
+    record Others(String words, List<Map<String, String>> labels) {}
+
+    /** Without the ensemble's own objects and pods, and without what it replaces. */
+    Neighbours ofOthers(Members members, Predecessor old) {
+        List<Selecting> replaced = objects.stream()
+                .filter(found -> found.isReplaced()
+                        || (found.kind() == SelectingKind.STATEFUL_SET
+                                && found.name().equals(old.set())))
+                .toList();
+        return new Neighbours(
+                objects.stream()
+                        .filter(found -> found.reaches(members.namespace()))
+                        .filter(found -> !members.owns(found) && !replaced.contains(found))
+                        .toList(),
+                pods.stream()
+                        .filter(pod -> !pod.namespace().equals(members.namespace())
+                                || !(members.ownsPod(pod.name()) || old.owns(pod.name())))
+                        .toList(),
+                namespaceLabels,
+                unlisted);
+    }
+
+    /** Includes the pods that a controller would start: one without replicas may only be stopped for a while. */
+    Optional<Others> selectedBy(SelectingKind kind, LabelSelector selector, String namespace) {
+        if (kind == SelectingKind.SERVICE_MONITOR) {
+            List<Selecting> services = objects.stream()
+                    .filter(found -> found.kind() == SelectingKind.SERVICE && selector.selects(found.labels()))
+                    .toList();
+            return services.stream()
+                    .findFirst()
+                    .map(first -> new Others(
+                            "the " + first,
+                            services.stream().map(Selecting::labels).toList()));
+        }
+        List<Pod> running = pods.stream()
+                .filter(pod -> pod.namespace().equals(namespace) && selector.selects(pod.labels()))
+                .toList();
+        List<Selecting> controllers = objects.stream()
+                .filter(Neighbours::startsPods)
+                .filter(found -> selector.selects(found.podLabels()))
+                .toList();
+        List<Map<String, String>> labels = Stream.concat(
+                        running.stream().map(Pod::labels), controllers.stream().map(Selecting::podLabels))
+                .toList();
+        return running.isEmpty()
+                ? controllers.stream().findFirst().map(first -> new Others("the pods of the " + first, labels))
+                : Optional.of(new Others(inWords(running.stream().map(Pod::name).toList()), labels));
+    }
+
+    /** A Deployment keeps its former ReplicaSets, and a Job stays after its end. */
+    private static boolean startsPods(Selecting found) {
+        return switch (found.kind()) {
+            case STATEFUL_SET, DEPLOYMENT, DAEMON_SET, REPLICATION_CONTROLLER -> true;
+            case REPLICA_SET -> !found.object().tree("metadata").has("ownerReferences");
+            default -> false;
+        };
+    }
+
+    static String inWords(List<String> pods) {
+        String first = String.join(", ", pods.subList(0, Math.min(pods.size(), MOST_NAMES)));
+        return (pods.size() == 1 ? "the pod " : "the pods ")
+                + first
+                + (pods.size() > MOST_NAMES ? " and %d more".formatted(pods.size() - MOST_NAMES) : "");
+    }
+}

@@ -1,0 +1,71 @@
+package io.arkeeper.cli.kube.overlap;
+
+import io.arkeeper.cli.kube.LabelSelector;
+import io.arkeeper.cli.local.release.Tree;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** An object with a selector. */
+record Selecting(SelectingKind kind, Tree object) {
+
+    private static final String ADOPTED_BY = "arkeeper.io/adopted-by";
+
+    String name() {
+        return object.tree("metadata").requiredText("name");
+    }
+
+    Optional<String> namespace() {
+        return object.tree("metadata").text("namespace");
+    }
+
+    Map<String, String> labels() {
+        return object.tree("metadata").textsByKey("labels");
+    }
+
+    Tree spec() {
+        return object.tree("spec");
+    }
+
+    /** Of a controller. */
+    Map<String, String> podLabels() {
+        return spec().tree("template").tree("metadata").textsByKey("labels");
+    }
+
+    /** Empty if it selects nothing. */
+    Optional<LabelSelector> selector() {
+        if (kind.selectsByMapping()) {
+            boolean isAlias = spec().text("type").equals(Optional.of("ExternalName"));
+            return Optional.of(spec().textsByKey(kind.field))
+                    .filter(labels -> !labels.isEmpty() && !isAlias)
+                    .map(LabelSelector::ofLabels);
+        }
+        // Kubernetes leaves out a policy's empty selector
+        return kind == SelectingKind.NETWORK_POLICY
+                ? Optional.of(new LabelSelector(spec().tree(kind.field)))
+                : spec().child(kind.field).map(LabelSelector::new);
+    }
+
+    boolean selects(Map<String, String> labels) {
+        return selector().filter(selector -> selector.selects(labels)).isPresent();
+    }
+
+    /** Only monitors look into other namespaces. */
+    boolean reaches(String wanted) {
+        Tree chosen = spec().tree("namespaceSelector");
+        List<String> names = chosen.texts("matchNames");
+        return chosen.isTrue("any")
+                || (names.isEmpty() ? namespace().orElse(wanted).equals(wanted) : names.contains(wanted));
+    }
+
+    /** Whether it is a StatefulSet that an adoption has stopped for good. */
+    boolean isReplaced() {
+        return kind == SelectingKind.STATEFUL_SET
+                && object.tree("metadata").tree("annotations").has(ADOPTED_BY);
+    }
+
+    @Override
+    public String toString() {
+        return kind.kind + " " + name();
+    }
+}

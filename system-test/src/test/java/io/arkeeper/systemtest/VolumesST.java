@@ -87,6 +87,22 @@ final class VolumesST {
         awaitIdentity(identity);
     }
 
+    @Test
+    @Tag("long")
+    void aScaleUpKeepsWhatAVolumeOfPlainZooKeeperHeld() throws Exception {
+        shell = new LocalShell(root);
+        String up = "arkeeper up -d --timeout 300 --set heap=128M,servers=";
+        shell.run(up + "3; arkeeper zk -- create /earlier keepme; arkeeper down");
+        shell.run("cd arkeeper/myzk/volumes; rm -r *-0 *-2 *-1/member.json *-1/conf");
+        shell.run(up + "1; arkeeper down");
+
+        shell.run(up + 3);
+
+        assertThat(shell.run("find arkeeper/myzk/volumes -name 'log.*' | xargs grep -l keepme"))
+                .contains("zookeeper-1/set-aside/log/");
+        assertThat(shell.run("arkeeper zk -- ls /")).endsWith("[zookeeper]\n");
+    }
+
     private void awaitIdentity(Optional<String> identity) {
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(shell.members())
                 .map(MemberReport::ensemble)

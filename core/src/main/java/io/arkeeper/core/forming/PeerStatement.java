@@ -44,6 +44,14 @@ public sealed interface PeerStatement {
                 && answer.belongsToOtherEnsembleThan(own);
     }
 
+    /** Whether it does not serve, and holds data that do not name their ensemble. */
+    default boolean waitsWithDataWithoutIdentity() {
+        return this instanceof Answered answer
+                && !answer.serving()
+                && answer.content().isDatabase()
+                && answer.ensemble().isEmpty();
+    }
+
     /** Whether it says that it serves clients as part of a quorum right now. */
     default boolean serves() {
         return this instanceof Answered answer && answer.serving();

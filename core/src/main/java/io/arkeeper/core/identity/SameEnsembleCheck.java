@@ -41,7 +41,8 @@ import java.util.stream.Stream;
  *       could not serve anyway.
  * </ol>
  *
- * <p>A volume that does not name its ensemble belongs to any.
+ * <p>A volume that does not name its ensemble belongs to any that has an entry for this member. Otherwise the third rule
+ * applies to it too, because the leader would overwrite its data.
  */
 public final class SameEnsembleCheck {
 
@@ -76,7 +77,23 @@ public final class SameEnsembleCheck {
             MemberIdentity self, DiskFinding own, SortedMap<MemberId, PeerStatement> peers) {
         return own.ensemble()
                 .map(ensemble -> new SameEnsembleCheck(self, ensemble, own.config(), peers).judge())
-                .orElseGet(() -> new Start("the volume does not say to which ensemble it belongs"));
+                .orElseGet(() -> withoutIdentity(self, peers));
+    }
+
+    private static SameEnsembleDecision withoutIdentity(MemberIdentity self, SortedMap<MemberId, PeerStatement> peers) {
+        List<Answered> serving = peers.values().stream()
+                .filter(PeerStatement::serves)
+                .map(Answered.class::cast)
+                .toList();
+        Optional<EnsembleId> named =
+                serving.stream().flatMap(answer -> answer.ensemble().stream()).findFirst();
+        Optional<EnsembleConfig> theirs = newest(serving.stream().flatMap(answer -> answer.config().stream()));
+        return named.isPresent()
+                        && theirs.filter(known -> !known.has(self.id())).isPresent()
+                ? new SetAside(
+                        "this volume holds data without an identity, and ensemble %s, which serves, has no member %s"
+                                .formatted(named.get(), self.podName()))
+                : new Start("the volume does not say to which ensemble it belongs");
     }
 
     private SameEnsembleDecision judge() {

@@ -56,6 +56,18 @@ class SameEnsembleCheckTest {
                 .isEqualTo(new Start("the volume does not say to which ensemble it belongs"));
     }
 
+    /** Such as a claim of plain ZooKeeper in a scale-up, or the volume of a member that missed a restore. */
+    @Test
+    void putsDataWithoutAnIdentityAsideWhereTheEnsembleThatServesKnowsNoSuchMember() {
+        hear(1, serving(UNKNOWN, THREE));
+        assertThat(SameEnsembleCheck.judge(self(4), disk(UNKNOWN, FIVE), peers)).isInstanceOf(Start.class);
+
+        hear(2, serving(THEIRS, THREE));
+        assertThat(SameEnsembleCheck.judge(self(4), disk(UNKNOWN, FIVE), peers))
+                .isEqualTo(new SetAside("this volume holds data without an identity, and ensemble 00000000000000f2,"
+                        + " which serves, has no member zk-3"));
+    }
+
     /** The claims that were kept when the release was scaled down, before it was installed again. */
     @Test
     void putsTheDataOfAnEarlierEnsembleAsideWhereTheNewOneKnowsNoSuchMember() {

@@ -1,7 +1,6 @@
 package io.arkeeper.member.lifecycle;
 
 import io.arkeeper.core.EnsembleConfig;
-import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.forming.PeerStatement;
@@ -10,6 +9,7 @@ import io.arkeeper.member.admission.ForeignEnsembles;
 import io.arkeeper.member.peers.PeerQuestions;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,18 +38,26 @@ final class ForeignEnsembleLookup implements ForeignEnsembles {
     @Override
     public boolean isForeign(MemberId id) {
         PeerStatement statement = questions.askBriefly(Set.of(id)).get(id);
-        return statement != null && statement.holdsDataOfOtherEnsembleThan(own());
+        return statement != null && isForeign(id, statement);
+    }
+
+    private boolean isForeign(MemberId id, PeerStatement peer) {
+        MemberStatus now = status.get();
+        return peer.holdsDataOfOtherEnsembleThan(now.ensemble())
+                || (now.ensemble().isPresent()
+                        && peer.waitsWithDataWithoutIdentity()
+                        && now.config().filter(config -> !config.has(id)).isPresent());
     }
 
     @Override
     public boolean isForeignConfig(long version) {
         Set<MemberId> ids = new TreeSet<>(topology.get().wantedConfig().seats().keySet());
         status.get().config().map(EnsembleConfig::seats).ifPresent(seats -> ids.addAll(seats.keySet()));
-        List<PeerStatement> knowing = questions.askBriefly(ids).values().stream()
-                .filter(peer -> knows(peer, version))
+        List<Map.Entry<MemberId, PeerStatement>> knowing = questions.askBriefly(ids).entrySet().stream()
+                .filter(peer -> knows(peer.getValue(), version))
                 .toList();
         boolean alone =
-                !knowing.isEmpty() && knowing.stream().allMatch(peer -> peer.holdsDataOfOtherEnsembleThan(own()));
+                !knowing.isEmpty() && knowing.stream().allMatch(peer -> isForeign(peer.getKey(), peer.getValue()));
         if (alone) {
             LOG.warn("ignores configuration 0x{}, which belongs to another ensemble", Long.toHexString(version));
         }
@@ -85,10 +93,6 @@ final class ForeignEnsembleLookup implements ForeignEnsembles {
     @Override
     public boolean answersAt(InetAddress address, MemberId expected) {
         return questions.inPlaintextAt(address, expected).statement() instanceof Answered;
-    }
-
-    private Optional<EnsembleId> own() {
-        return status.get().ensemble();
     }
 
     private static boolean knows(PeerStatement peer, long version) {

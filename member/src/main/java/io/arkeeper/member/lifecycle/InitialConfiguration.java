@@ -69,11 +69,6 @@ final class InitialConfiguration {
         this.questions = questions;
     }
 
-    /** The configuration to start with, written to disk; empty if the member was stopped before there was one. */
-    Optional<EnsembleConfig> decide(DiskFinding found) {
-        return mayRestart(found) && found.ensemble().isEmpty() ? Optional.of(restart(found)) : askUntilDecided(found);
-    }
-
     private boolean mayRestart(DiskFinding found) {
         return disk.survey().hasDatabase() && known(found).has(self.id());
     }
@@ -90,14 +85,16 @@ final class InitialConfiguration {
     }
 
     /**
-     * Forming takes two steps, see {@link Forming}: the first configuration is written once all say that they never
+     * The configuration to start with, written to disk; empty if the member was stopped before there was one.
+     *
+     * <p>Forming takes two steps, see {@link Forming}: the first configuration is written once all say that they never
      * served, and an election begins once all have written it. Until then the questions continue, because the others
      * may have elected a leader already.
      *
      * <p>A member with data starts after one short round of questions, unless members of another ensemble answer, see
      * {@link SameEnsembleCheck}.
      */
-    private Optional<EnsembleConfig> askUntilDecided(DiskFinding first) {
+    Optional<EnsembleConfig> decide(DiskFinding first) {
         DiskFinding found = first;
         for (int asked = 0; !stop.isGiven(); asked++) {
             Topology wanted = topology.get();

@@ -11,6 +11,7 @@ import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.cli.terminal.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -54,19 +55,25 @@ final class BackupListCommand extends ReleaseCommand {
             description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     OutputFormat format;
 
+    @Option(
+            names = "--all",
+            description = "Look for missing files in the whole backup, not only in about its newest week.")
+    boolean all;
+
     BackupListCommand(CliContext cli) {
         super(cli);
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        Map<String, Object> request = source.request("list").toMap();
-        Tree list = new BackupReader(cli, name, where, out).run(request);
+        Map<String, Object> request = source.request("list").put("all", all).toMap();
+        Tree list = new BackupReader(cli, name, where, out, spec.commandLine().getErr()).run(request);
         out.println(
                 switch (format) {
                     case json -> JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(list.asMap());
-                    case table -> table(list);
+                    case table ->
+                        table(list) + System.lineSeparator() + remarks(list, BackupReader.isOwnTarget(request));
                 });
         return ExitCode.OK;
     }
@@ -78,10 +85,25 @@ final class BackupListCommand extends ReleaseCommand {
                     .map(range::requiredText)
                     .toList());
         }
-        String verified = list.child("verification")
-                .map(last -> "%s its verification at %s"
-                        .formatted(last.isTrue("passed") ? "passed" : "FAILED", last.requiredText("at")))
-                .orElse("has not been verified yet");
-        return "%s%n%s %s.".formatted(table, list.requiredText("target"), verified);
+        return table.toString();
+    }
+
+    /** A copy holds the verifications of its original. */
+    private static String remarks(Tree list, boolean isOwnTarget) {
+        String target = list.requiredText("target");
+        List<String> lines = new ArrayList<>();
+        list.texts("missing").forEach(what -> lines.add("%s lacks files: %s.".formatted(target, what)));
+        if (lines.isEmpty()) {
+            lines.add(list.child("verification")
+                    .map(last -> (isOwnTarget
+                                    ? "%s %s its verification at %s."
+                                    : "%s is a backup whose original %s a verification at %s; `backup verify --from` checks these files.")
+                            .formatted(target, last.isTrue("passed") ? "passed" : "FAILED", last.requiredText("at")))
+                    .orElse(target + " has not been verified yet."));
+        }
+        if (list.has("checkedAll") && !list.isTrue("checkedAll")) {
+            lines.add("Only the newest files were looked for; --all looks for all.");
+        }
+        return String.join(System.lineSeparator(), lines);
     }
 }

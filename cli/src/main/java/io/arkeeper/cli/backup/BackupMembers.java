@@ -8,7 +8,6 @@ import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.MemberReports;
 import io.arkeeper.cli.terminal.Stopwatch;
 import io.arkeeper.core.Ports;
-import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
 import java.time.Duration;
 import java.util.Comparator;
@@ -19,7 +18,6 @@ import java.util.function.BooleanSupplier;
 /** The members' reports and control ports, as backup and restore use them. */
 record BackupMembers(MemberClient client) {
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration TO_ARCHIVE = Duration.ofSeconds(10);
 
     Optional<MemberReport> report(String pod) {
         return MemberReports.read(client.ask(pod, MemberReport.PATH, MemberClient.SHORT));
@@ -56,24 +54,9 @@ record BackupMembers(MemberClient client) {
                         "no voter answers, and a backup is read in a voter's pod; `status` says why"));
     }
 
-    /** Has the leader archive and read the verifications now. Returns the leader, if it has a backup. */
-    Optional<MemberReport> refresh() {
-        Optional<MemberReport> leader =
-                leader().filter(member -> member.backup().isPresent());
-        leader.ifPresent(member -> post(member, "/backup", ""));
-        return leader;
-    }
-
-    /** Whether the backup has all that was committed before this call. */
-    boolean awaitArchived() throws InterruptedException {
-        Optional<MemberReport> leader = refresh()
-                .filter(member -> member.backup().flatMap(BackupReport::problem).isEmpty());
-        long committed = leader.flatMap(MemberReport::zxid).map(Long::decode).orElse(0L);
-        return leader.isPresent()
-                && await(TO_ARCHIVE, () -> report(leader.get().name())
-                        .flatMap(MemberReport::backup)
-                        .filter(backup -> backup.hasArchived(committed))
-                        .isPresent());
+    /** Has the leader archive and read the verifications now. */
+    void refresh() {
+        leader().filter(member -> member.backup().isPresent()).ifPresent(member -> post(member, "/backup", ""));
     }
 
     HttpGet.Answer post(MemberReport member, String path, String body) {

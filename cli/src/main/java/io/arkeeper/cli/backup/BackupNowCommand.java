@@ -87,7 +87,10 @@ final class BackupNowCommand extends ReleaseCommand {
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.NO_QUORUM,
                         "%s stopped leading during the snapshot; run the command again".formatted(leader.name())));
-        boolean done = backup.snapshotAt().filter(at -> at.isAfter(asked)).isPresent();
+        boolean done = backup.snapshotAt().filter(at -> at.isAfter(asked)).isPresent()
+                && !backup.snapshotAt()
+                        .equals(leader.backup()
+                                .flatMap(BackupReport::snapshotAt)); // the former one may be from the future
         if (!done && backup.problem().isPresent()) {
             throw new CommandFailure(ExitCode.BACKUP_FAILED, backup.problem().get());
         }

@@ -11,16 +11,21 @@ import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.command.TargetOptions;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.backup.Loss;
 import io.arkeeper.core.backup.ProgramLine;
+import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.PresentData;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
+import java.util.Optional;
 
 /** Lists or verifies a backup: in a member's pod, or for a folder on this machine if the ensemble does not run. */
-record BackupReader(CliContext cli, ReleaseName name, TargetOptions where, PrintWriter out) {
+record BackupReader(CliContext cli, ReleaseName name, TargetOptions where, PrintWriter out, PrintWriter err) {
 
-    Tree run(Map<String, Object> request) throws IOException {
+    Tree run(Map<String, Object> request) throws IOException, InterruptedException {
         try (MemberClient client = MemberClients.open(cli, name, where)) {
             return inPod(new BackupMembers(client), request);
         } catch (CommandFailure e) {
@@ -37,14 +42,49 @@ record BackupReader(CliContext cli, ReleaseName name, TargetOptions where, Print
         }
     }
 
-    private Tree inPod(BackupMembers members, Map<String, Object> request) throws IOException {
-        try {
-            return new ProgramRun(members, out).run(request);
-        } finally {
-            if (request.get("task").equals("verify")) {
-                members.refresh(); // the leader reports the outcome
-            }
+    private Tree inPod(BackupMembers members, Map<String, Object> request) throws IOException, InterruptedException {
+        if (!request.get("task").equals("verify")) {
+            Tree list = new ProgramRun(members, out).run(request);
+            members.leader()
+                    .flatMap(MemberReport::backup)
+                    .filter(_ -> isOwnTarget(request))
+                    .ifPresent(backup -> backup.warnings().forEach(err::println));
+            return list;
         }
+        PresentData present = new PresentReader(members).read();
+        try {
+            Tree result = new ProgramRun(members, out)
+                    .run(new FieldWriter()
+                            .putAll(request)
+                            .put("present", present.toMap())
+                            .toMap());
+            if (isOwnTarget(request)) {
+                requireCurrent(result, present);
+            }
+            return result;
+        } finally {
+            members.refresh(); // the leader reports the outcome
+        }
+    }
+
+    static boolean isOwnTarget(Map<String, Object> request) {
+        return !request.containsKey("from") && !request.containsKey("folder");
+    }
+
+    /** Without a leader, no backup can catch up, and what it has is all that can be asked. */
+    private void requireCurrent(Tree result, PresentData present) {
+        Optional<String> loss = result.has("saved")
+                ? result.text("loss")
+                : Loss.of(present.archived(), present.zxid(), Optional.empty())
+                        .filter(_ -> present.archived() >= 0)
+                        .map(Loss::sentence);
+        if (loss.isPresent() && present.leaderTime().isPresent()) {
+            throw new CommandFailure(
+                    ExitCode.NOT_VERIFIED,
+                    "%s can be replayed, but the backup is behind: %s; 'arkeeper status' says why"
+                            .formatted(result.requiredText("target"), loss.get()));
+        }
+        loss.ifPresent(sentence -> out.printf("The backup is behind: %s.%n", sentence));
     }
 
     private Tree onThisMachine(Map<String, Object> request) {

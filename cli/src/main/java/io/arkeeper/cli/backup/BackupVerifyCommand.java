@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "4:no voter answers",
             "5:not running, or not installed",
             "8:the program that reads backups could not run in the pod, or was killed",
-            "11:the backup is damaged",
+            "11:the backup is damaged, or lacks transactions that the ensemble has committed",
             "14:the cluster cannot be reached, or fails",
             "15:the cluster denies it: credentials, or a right that is named",
             "18:the backup's target or key cannot be used"
@@ -51,12 +51,14 @@ final class BackupVerifyCommand extends ReleaseCommand {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         Map<String, Object> request = source.request("verify").put("all", all).toMap();
         out.printf(
                 "%s is verified.%n",
-                new BackupReader(cli, name, where, out).run(request).requiredText("target"));
+                new BackupReader(cli, name, where, out, spec.commandLine().getErr())
+                        .run(request)
+                        .requiredText("target"));
         return ExitCode.OK;
     }
 }

@@ -42,25 +42,33 @@ final class FullRestore {
         this.out = program.out();
     }
 
-    void rehearse(FieldWriter request) throws IOException {
+    /** @throws CommandFailure where the members cannot be restored now */
+    void requirePossible() {
+        answering();
+    }
+
+    void rehearse(FieldWriter request, LossGuard guard) throws IOException {
         try {
-            out.printf(
-                    "%s can be restored; nothing was changed.%n",
-                    prepare(request).requiredText("moment"));
+            Tree prepared = prepare(request);
+            guard.loss(prepared).ifPresent(loss -> out.printf("This needs --accept-loss: %s.%n", loss));
+            out.printf("%s can be restored; nothing was changed.%n", prepared.requiredText("moment"));
         } finally {
             discard();
         }
     }
 
     /** @param confirm throws unless the user agrees */
-    void run(FieldWriter request, Consumer<String> confirm, Duration timeout) throws IOException, InterruptedException {
+    void run(FieldWriter request, LossGuard guard, Consumer<String> confirm, Duration timeout)
+            throws IOException, InterruptedException {
         Tree prepared;
         List<MemberReport> ordered;
         try {
             prepared = prepare(request);
+            guard.require(guard.loss(prepared));
             confirm.accept(
                     "All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/)."
                             .formatted(prepared.requiredText("moment")));
+            guard.requireAgain(prepared);
             ordered = answering();
             order(prepared, ordered);
         } catch (CommandFailure e) {

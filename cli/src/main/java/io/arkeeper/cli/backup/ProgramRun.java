@@ -10,6 +10,7 @@ import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -34,6 +35,7 @@ record ProgramRun(BackupMembers members, MemberReport reader, PrintWriter out) {
                 .putAll(context.asMap())
                 .putAll(request)
                 .put("pod", reader.name())
+                .put("now", Instant.now().toString())
                 .toMap();
         try (PodProcess program = members.client()
                 .java(

@@ -11,8 +11,11 @@ import io.arkeeper.cli.command.TargetOptions;
 import io.arkeeper.cli.local.Plural;
 import io.arkeeper.cli.terminal.Confirmation;
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.backup.Loss;
+import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.MomentParser;
 import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.report.PresentData;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -37,7 +40,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {
             "0:restored",
             "1:a bug of Arkeeper's",
-            "2:the backup lacks the moment or the path, it was not confirmed, or options or a kubeconfig cannot be used",
+            "2:the backup lacks the moment or the path, the time is unclear, --accept-loss is needed, it was not confirmed, or options or a kubeconfig cannot be used",
             "4:too few voters answer",
             "5:not running, or not installed",
             "8:the program that reads backups could not run in the pod, or was killed",
@@ -45,7 +48,7 @@ import picocli.CommandLine.Option;
             "11:the backup is damaged",
             "14:the cluster cannot be reached, or fails",
             "15:the cluster denies it: credentials, or a right that is named",
-            "18:the backup's target or key cannot be used, or changes of --path were refused"
+            "18:the backup's target or key cannot be used, or --path could not restore some znodes"
         })
 public final class RestoreCommand extends ReleaseCommand {
     @Option(
@@ -53,7 +56,7 @@ public final class RestoreCommand extends ReleaseCommand {
             paramLabel = "TIME|ZXID",
             defaultValue = "latest",
             description =
-                    "The moment, such as '10 minutes ago', '2026-03-01 14:30' in this machine's time zone, 2026-03-01T06:30:00Z or 0x20000004f (default: ${DEFAULT-VALUE}).")
+                    "The moment, such as '10 minutes ago', '2026-03-01 14:30' in this machine's time zone, 2026-03-01T06:30:00Z, what date or zkCli's stat prints, a Unix time, or 0x20000004f (default: ${DEFAULT-VALUE}).")
     String at;
 
     @Option(
@@ -61,6 +64,17 @@ public final class RestoreCommand extends ReleaseCommand {
             paramLabel = "PATH",
             description = "Restore only this znode and those below it, while the ensemble serves.")
     Optional<String> path = Optional.empty();
+
+    @Option(
+            names = "--timeline",
+            paramLabel = "NUMBER",
+            description = "Look for the moment only in this timeline of `backup list`.")
+    Optional<Integer> timeline = Optional.empty();
+
+    @Option(
+            names = "--accept-loss",
+            description = "Give up transactions that are in no backup. Without it, such a restore is refused.")
+    boolean acceptLoss;
 
     @Option(names = "--dry-run", description = "Replay and show the result, but change nothing.")
     boolean dryRun;
@@ -89,29 +103,49 @@ public final class RestoreCommand extends ReleaseCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Moment moment = new MomentParser(Instant.now(), ZoneId.systemDefault()).parse(at);
         FieldWriter request = source.request(path.isPresent() ? "path" : "prepare")
-                .put(
-                        "at",
-                        new MomentParser(Instant.now(), ZoneId.systemDefault())
-                                .parse(at)
-                                .toString())
+                .put("at", moment.toString())
+                .putIfKnown("timeline", timeline)
                 .putIfKnown("path", path.map(RestoreCommand::znode))
-                .put("dryRun", dryRun);
+                .put("dryRun", dryRun)
+                .put("acceptLoss", acceptLoss);
         try (MemberClient client = MemberClients.open(cli, name, where)) {
             BackupMembers members = new BackupMembers(client);
-            if (!members.awaitArchived()) {
-                out().println("The present data of this ensemble may not be in a backup.");
-            }
+            PresentData present = new PresentReader(members).read();
+            request.put("present", present.toMap());
             ProgramRun program = new ProgramRun(members, out());
+            FullRestore full = new FullRestore(program);
+            if (path.isEmpty()) {
+                full.requirePossible();
+            }
+            Optional<Loss> known = OldImageChecks.areNeeded(program.reader())
+                    ? checkForOldImage(program, present, moment)
+                    : Optional.empty();
+            LossGuard guard = new LossGuard(members, present, known, acceptLoss || dryRun, out());
             if (path.isPresent()) {
+                guard.require(known.map(Loss::sentence));
                 restorePath(program, request.put("user", client.user()));
             } else if (dryRun) {
-                new FullRestore(program).rehearse(request);
+                full.rehearse(request, guard);
             } else {
-                new FullRestore(program).run(request, this::confirm, Duration.ofSeconds(timeoutSeconds));
+                full.run(request, guard, this::confirm, Duration.ofSeconds(timeoutSeconds));
             }
             return ExitCode.OK;
         }
+    }
+
+    private Optional<Loss> checkForOldImage(ProgramRun program, PresentData present, Moment moment) throws IOException {
+        if (timeline.isPresent()) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "the image of %s is too old for --timeline; upgrade the release"
+                            .formatted(program.reader().name()));
+        }
+        OldImageChecks checks =
+                OldImageChecks.of(program, source.request("list").toMap(), present);
+        checks.require(moment);
+        return checks.loss();
     }
 
     private static String znode(String typed) {

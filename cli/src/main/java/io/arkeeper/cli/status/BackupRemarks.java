@@ -20,7 +20,14 @@ final class BackupRemarks {
         return Stream.concat(
                         age(health).stream(),
                         health.leader().flatMap(MemberReport::backup).stream()
-                                .flatMap(backup -> backup.warnings().stream()))
+                                .flatMap(backup -> Stream.concat(
+                                        backup.warnings().stream(),
+                                        backup.deletionProblem().map(BackupRemarks::kept).stream())))
                 .toList();
+    }
+
+    /** It is no warning, because a bucket may forbid deletions on purpose. */
+    private static String kept(String why) {
+        return "Old files of the backup stay, unless the target expires them itself: %s.".formatted(why);
     }
 }

@@ -9,6 +9,7 @@ import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.report.BackupReport;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,9 @@ final class BackupRemarksTest {
             Optional.of(Snapshots.NOW.minus(Duration.ofMinutes(5))),
             Optional.of(Snapshots.NOW.minus(Duration.ofHours(30))),
             Optional.of("it is full"),
-            Optional.of("a file is damaged"));
+            Optional.of("a file is damaged"),
+            Optional.of("DELETE is denied"),
+            List.of("The backup was emptied"));
 
     private static EnsembleSnapshot with(Map<String, Object> backup) {
         return Snapshots.of(3)
@@ -36,7 +39,26 @@ final class BackupRemarksTest {
                 .containsExactly(
                         "Backup in s3://backups/zk/: newest transaction 90 s ago, newest snapshot 5 min ago, last verification 30 h ago.",
                         "The backup fails: it is full.",
-                        "The backup is not verified: a file is damaged.");
+                        "The backup is not verified: a file is damaged.",
+                        "The backup was emptied.",
+                        "Old files of the backup stay, unless the target expires them itself: DELETE is denied.");
+    }
+
+    @Test
+    void aTimeFromTheFutureIsNotCalledRecent() {
+        String future = Snapshots.NOW.plus(Duration.ofDays(400)).toString();
+        assertThat(new ClusterStatus(with(Map.of("target", "file:///b", "snapshotAt", future)))
+                        .report()
+                        .remarks())
+                .singleElement()
+                .asString()
+                .contains("newest snapshot 400 days in the future");
+    }
+
+    @Test
+    void doctorAcceptsATargetThatDeniesDeletions() {
+        assertThat(Doctor.examine(with(Map.of("target", "file:///b", "deletionProblem", "denied"))))
+                .isEmpty();
     }
 
     @Test

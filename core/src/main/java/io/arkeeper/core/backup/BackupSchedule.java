@@ -16,19 +16,23 @@ public record BackupSchedule(Duration snapshotEvery, Duration verifyEvery) {
     private static final long SHORT_LOG = 1L << 30;
 
     /**
-     * A snapshot makes the backup independent of all files before it, so one also follows a failed verification.
+     * A snapshot makes the backup independent of all files before it, so one also follows a failed verification. One
+     * from the future has no known age.
      *
      * @param logBytes archived since the newest snapshot
+     * @param last see {@link Verification#last}
      */
     public boolean needsSnapshot(ArchivedSnapshot newest, long logBytes, Optional<Verification> last, Instant now) {
         Instant taken = newest.end().time();
         return !taken.plus(snapshotEvery).isAfter(now)
+                || Clocks.isFuture(taken, now)
                 || logBytes > Math.max(SHORT_LOG, newest.parts() * LOG_PER_PART)
                 || last.filter(verification ->
                                 !verification.passed() && verification.at().isAfter(taken))
                         .isPresent();
     }
 
+    /** @param last see {@link Verification#last} */
     public boolean needsVerification(Optional<Verification> last, Instant now) {
         return !verifyEvery.isZero()
                 && last.filter(verification -> verification.passed()

@@ -14,7 +14,7 @@ public sealed interface Moment {
         }
     }
 
-    /** Before the first transaction that is later than this by its leader's clock. */
+    /** When the leader's clock showed this time, see {@link TimeSearch}. */
     record AtTime(Instant time) implements Moment {
         @Override
         public String toString() {
@@ -28,14 +28,5 @@ public sealed interface Moment {
         public String toString() {
             return Zxid.text(zxid);
         }
-    }
-
-    /** Whether the position is not later than this moment. */
-    default boolean includes(Position position) {
-        return switch (this) {
-            case Latest _ -> true;
-            case AtTime(Instant time) -> !position.time().isAfter(time);
-            case AtZxid(long zxid) -> position.zxid() <= zxid;
-        };
     }
 }

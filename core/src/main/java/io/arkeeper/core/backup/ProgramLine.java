@@ -12,9 +12,6 @@ public record ProgramLine(Kind kind, String text) {
 
     private static final String MAIN = "io.arkeeper.member.backup.program.BackupProgram";
 
-    /** Flags in these variables are meant for the member; an agent or a JMX port would keep the program from starting. */
-    public static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
-
     public enum Kind {
         /** JSON: what to do. */
         REQUEST,

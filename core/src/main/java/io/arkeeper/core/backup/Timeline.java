@@ -1,5 +1,6 @@
 package io.arkeeper.core.backup;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.TreeMap;
 /**
  * One history of transactions with its snapshots. A leader begins a new timeline whenever its log does not continue the
  * newest: after a restore, after a recovery that lost transactions, or when logs were purged before they were archived.
+ *
+ * @param pieces those that were listed
  */
 public record Timeline(TimelineId id, List<ArchivedSnapshot> snapshots, List<LogPiece> pieces) {
 
@@ -38,6 +41,12 @@ public record Timeline(TimelineId id, List<ArchivedSnapshot> snapshots, List<Log
         return chain;
     }
 
+    /** The transaction up to which the pieces continue a snapshot. */
+    public long reach(ArchivedSnapshot snapshot) {
+        List<LogPiece> chain = chain(snapshot);
+        return chain.isEmpty() ? snapshot.start() : chain.getLast().last().zxid();
+    }
+
     /** What a snapshot restores; empty while transactions up to its end are missing. */
     public Optional<Range> range(ArchivedSnapshot snapshot) {
         Position end = snapshot.end();
@@ -45,7 +54,14 @@ public record Timeline(TimelineId id, List<ArchivedSnapshot> snapshots, List<Log
                 .findFirst()
                 .map(LogPiece::last)
                 .filter(last -> last.zxid() >= end.zxid())
-                .map(last -> new Range(end, last.zxid() == end.zxid() ? end : last));
+                .map(last -> new Range(end, last.zxid() == end.zxid() ? end : notBefore(end.time(), last)));
+    }
+
+    /** The time of a snapshot's end is taken after the transactions that mark it. */
+    private static Position notBefore(Instant time, Position last) {
+        return last.time().isBefore(time) && !Clocks.isFuture(time, last.time())
+                ? new Position(last.zxid(), time)
+                : last;
     }
 
     /** One range, unless pieces are missing. */

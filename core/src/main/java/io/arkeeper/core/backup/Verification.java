@@ -1,6 +1,8 @@
 package io.arkeeper.core.backup;
 
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +19,13 @@ public record Verification(Instant at, boolean passed) {
                 .map(parts -> new Verification(
                         Instant.ofEpochMilli(Long.parseLong(parts.group(1))),
                         parts.group(2).equals("passed")));
+    }
+
+    /** The newest of these that is not from the future; such a one would hide all that follow it. */
+    public static Optional<Verification> last(List<Verification> all, Instant now) {
+        return all.stream()
+                .filter(each -> !Clocks.isFuture(each.at(), now))
+                .max(Comparator.comparing(Verification::at));
     }
 
     public String name() {

@@ -1,5 +1,6 @@
 package io.arkeeper.core.report;
 
+import io.arkeeper.core.backup.Clocks;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
  * @param verifiedAt when a verification last passed
  * @param problem why transactions or snapshots are not archived
  * @param verificationProblem why the last verification failed or could not run
+ * @param deletionProblem why old files stay; a bucket may forbid deletions on purpose
+ * @param incidents what the leader has noticed during the last day, such as a jump of its clock
  */
 public record BackupReport(
         String target,
@@ -26,7 +29,9 @@ public record BackupReport(
         Optional<Instant> snapshotAt,
         Optional<Instant> verifiedAt,
         Optional<String> problem,
-        Optional<String> verificationProblem) {
+        Optional<String> verificationProblem,
+        Optional<String> deletionProblem,
+        List<String> incidents) {
 
     private static final Duration TOO_LATE = Duration.ofMinutes(1);
 
@@ -45,7 +50,9 @@ public record BackupReport(
                 fields.instant("snapshotAt"),
                 fields.instant("verifiedAt"),
                 fields.text("problem"),
-                fields.text("verificationProblem"));
+                fields.text("verificationProblem"),
+                fields.text("deletionProblem"),
+                fields.texts("incidents"));
     }
 
     public Map<String, Object> toMap() {
@@ -58,6 +65,8 @@ public record BackupReport(
                 .putIfKnown("verifiedAt", verifiedAt.map(Instant::toString))
                 .putIfKnown("problem", problem)
                 .putIfKnown("verificationProblem", verificationProblem)
+                .putIfKnown("deletionProblem", deletionProblem)
+                .putIfKnown("incidents", Optional.of(incidents).filter(all -> !all.isEmpty()))
                 .toMap();
     }
 
@@ -75,23 +84,19 @@ public record BackupReport(
     public List<String> warnings() {
         Optional<String> slow = Optional.of(lag)
                 .filter(waited -> waited.compareTo(TOO_LATE) > 0)
-                .map(waited -> "The backup is %s behind; check the speed of %s".formatted(text(waited), target));
-        return Stream.of(
+                .map(waited -> "The backup is %s behind; check the speed of %s".formatted(Clocks.text(waited), target));
+        Stream<String> failures = Stream.of(
                         problem.map(why -> "The backup fails: " + why).or(() -> slow),
                         verificationProblem.map(why -> "The backup is not verified: " + why))
-                .flatMap(Optional::stream)
+                .flatMap(Optional::stream);
+        return Stream.concat(failures, incidents.stream())
                 .map(warning -> warning + ".")
                 .toList();
     }
 
     private static String ago(Optional<Instant> time, Instant now) {
-        return time.map(then -> text(Duration.between(then, now)) + " ago").orElse("none");
-    }
-
-    private static String text(Duration time) {
-        if (time.toMinutes() < 2) {
-            return Math.max(0, time.toSeconds()) + " s";
-        }
-        return time.toHours() < 2 ? time.toMinutes() + " min" : time.toHours() + " h";
+        return time.map(then -> Clocks.text(Duration.between(then, now))
+                        + (Clocks.isFuture(then, now) ? " in the future" : " ago"))
+                .orElse("none");
     }
 }

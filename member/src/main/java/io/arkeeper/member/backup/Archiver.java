@@ -1,7 +1,10 @@
 package io.arkeeper.member.backup;
 
 import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.backup.Clocks;
+import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.backup.Retention;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.member.Loop;
@@ -13,6 +16,7 @@ import io.arkeeper.member.database.LogTail;
 import io.arkeeper.member.server.LeaderTerm;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the backup while this member leads. The log, the upkeep and the verification each have a thread, so that a long
- * snapshot delays no transaction.
+ * Runs the backup while this member leads. The log, the snapshots, the deletions and the verification each have a
+ * thread, so that none waits for another.
  */
 public final class Archiver implements AutoCloseable {
 
@@ -32,8 +36,6 @@ public final class Archiver implements AutoCloseable {
     private static final Duration TO_FINISH = Duration.ofSeconds(3);
     private static final Duration SETTLED = Duration.ofMinutes(10); // no verification while members restart
 
-    private record Duty(LogShipper shipper, Upkeep upkeep) {}
-
     private final BackupSettings settings;
     private final Supplier<Optional<LeaderTerm>> terms;
     private final Supplier<EnsembleId> ensemble;
@@ -41,17 +43,26 @@ public final class Archiver implements AutoCloseable {
     private final Archive archive;
     private final VerificationProcess verification;
     private final AtomicBoolean snapshotWanted = new AtomicBoolean();
+    private final AtomicBoolean endWanted = new AtomicBoolean();
     private final InstantSource clock = InstantSource.system();
+    private final Observations observations = new Observations(new RunningTime());
+    private final ClockWatch watch = new ClockWatch(clock, () -> Duration.ofNanos(System.nanoTime()));
+    private final RepeatedTask pruning = new RepeatedTask("the deletion of old backup files", Duration.ofHours(1));
     private final RepeatedTask shipping = new RepeatedTask("the backup of transactions", Duration.ofSeconds(2));
     private final RepeatedTask upkeep = new RepeatedTask("the upkeep of the backup", Duration.ofMinutes(1));
     private final RepeatedTask verifying = new RepeatedTask("the verification of the backup", Duration.ofHours(1));
     private final List<Loop> loops = List.of(
             new Loop("backup-log", LOOK, this::ship),
             new Loop("backup-upkeep", LOOK, this::keepUp),
+            new Loop("backup-prune", Duration.ofSeconds(1), this::prune),
+            new Loop("backup-clock", LOOK, this::watchClock),
+            new Loop("backup-leader-clock", Duration.ofSeconds(3), this::watchLeader),
             new Loop("backup-verify", Duration.ofMinutes(1), this::verify));
 
     private volatile Optional<Duty> duty = Optional.empty();
     private volatile long seenInArchive = -1;
+    private volatile Supplier<Optional<Instant>> leadersTime = Optional::empty;
+    private Optional<Long> key = Optional.empty();
 
     /**
      * @param settings with a target
@@ -71,6 +82,34 @@ public final class Archiver implements AutoCloseable {
         loops.forEach(Loop::start);
     }
 
+    /** @param leadersTime asks the member that this one follows */
+    public void compareClockWith(Supplier<Optional<Instant>> leadersTime) {
+        this.leadersTime = leadersTime;
+    }
+
+    private void watchLeader() {
+        observations.passed(); // keeps it counting while nothing else asks
+        if (terms.get().isEmpty()) {
+            watch.follow(leadersTime);
+        }
+    }
+
+    private void watchClock() throws InterruptedException {
+        try {
+            watch.look(leading().map(each -> each.shipper().term())).ifPresent(this::report);
+        } catch (IOException e) {
+            LOG.debug("cannot mark a step of the clock yet: {}", e.getMessage());
+        }
+    }
+
+    private void report(Mark.ClockStep step) {
+        observations.report(
+                Observations.Kind.CLOCK_STEP,
+                "The leader's clock went %s %s after %s, so some times cannot be restored, only zxids; use the same time server on all nodes"
+                        .formatted(Clocks.text(step.size()), step.direction(), step.before()));
+        refresh();
+    }
+
     private void ship() throws InterruptedException {
         if (leading().isEmpty()) {
             finish();
@@ -80,7 +119,7 @@ public final class Archiver implements AutoCloseable {
             LogShipper shipper = duty.get().shipper();
             Optional<TimelineFiles> before = shipper.timeline();
             boolean failed = shipping.problem().isPresent();
-            shipping.runIfDue(shipper::ship);
+            shipping.runIfDue(() -> ship(duty.orElseThrow()));
             if (shipper.hasFullFile()) {
                 shipping.run(shipper::shipFullFiles); // early, because many files at once would delay writes
             }
@@ -91,11 +130,36 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
+    private void ship(Duty current) throws IOException, InterruptedException {
+        Optional<Long> former = key;
+        key = Optional.of(archive.keyId());
+        if (former.isPresent() && !former.equals(key)) {
+            snapshotWanted.set(true);
+            upkeep.restartIn(Duration.ZERO);
+        }
+        if (endWanted.getAndSet(false)) {
+            current.shipToTheEnd();
+        } else {
+            current.ship();
+        }
+    }
+
     private Duty takeOver(LeaderTerm term) {
         shipping.restartIn(Duration.ZERO);
         verifying.restartIn(SETTLED);
+        pruning.restartIn(Duration.ZERO);
+        key = Optional.empty(); // the upkeep compares the key with the newest snapshot's
         LogShipper shipper = new LogShipper(term, ensemble.get(), archive, log, clock);
-        return new Duty(shipper, new Upkeep(shipper, archive, settings, snapshotWanted, clock));
+        return new Duty(
+                shipper,
+                new Upkeep(shipper, archive, settings, snapshotWanted, clock, observations),
+                new Pruning(
+                        shipper,
+                        archive,
+                        new Retention(settings.retention(), settings.schedule().snapshotEvery()),
+                        clock,
+                        observations),
+                watch);
     }
 
     /** Archives the rest of a term that has ended; after an uninstall or a restore, no other leader does. */
@@ -103,7 +167,7 @@ public final class Archiver implements AutoCloseable {
         Optional<Duty> ended = duty;
         try {
             if (ended.isPresent()) {
-                ended.get().shipper().ship();
+                ended.get().shipToTheEnd();
             }
         } catch (IOException e) {
             LOG.info("leaves its last transactions to the next leader's backup: {}", e.getMessage());
@@ -124,7 +188,19 @@ public final class Archiver implements AutoCloseable {
             seenInArchive = own.isEmpty()
                     ? -1
                     : archive.files(own.get()).head().map(Position::zxid).orElse(-1L);
+            observations.lookAt(archive);
+            if (own.isPresent()) {
+                watch.recordSteps(archive.files(own.get()));
+            }
         });
+    }
+
+    /** Also while snapshots fail, because it makes room in a full target. */
+    private void prune() throws InterruptedException {
+        Optional<Duty> now = leading().filter(each -> each.shipper().timeline().isPresent());
+        if (now.isPresent()) {
+            pruning.runIfDue(now.get().pruning()::run);
+        }
     }
 
     private void verify() throws InterruptedException {
@@ -147,6 +223,12 @@ public final class Archiver implements AutoCloseable {
     public void refresh() {
         shipping.dueIn(Duration.ZERO);
         upkeep.dueIn(Duration.ZERO);
+    }
+
+    /** Also records that no transaction has followed so far, so that a restore can be undone. */
+    public void markEnd() {
+        endWanted.set(true);
+        shipping.dueIn(Duration.ZERO);
     }
 
     public void requestSnapshot() {
@@ -178,7 +260,9 @@ public final class Archiver implements AutoCloseable {
                         each.upkeep().snapshotAt(),
                         each.upkeep().verifiedAt(),
                         shipping.problem().or(upkeep::problem),
-                        verificationProblem(each.upkeep())))
+                        verificationProblem(each.upkeep()),
+                        pruning.problem(),
+                        observations.incidents()))
                 // a new leader, before it has taken the backup over
                 .or(() -> terms.get().map(_ -> BackupReport.unknown(archive.toString())));
     }

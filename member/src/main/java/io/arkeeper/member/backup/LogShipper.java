@@ -2,11 +2,13 @@ package io.arkeeper.member.backup;
 
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.backup.LogPiece;
+import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.TimelineFiles;
+import io.arkeeper.member.backup.store.FileTooLarge;
 import io.arkeeper.member.database.ByteSink;
 import io.arkeeper.member.database.LogTail;
 import io.arkeeper.member.server.LeaderTerm;
@@ -14,9 +16,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,13 +87,14 @@ final class LogShipper {
         Instant now = clock.instant();
         while (committed - cursor.last().zxid() >= leastTransactions.getAsLong()) {
             records.reset();
-            Optional<LogTail.Cursor> next = log.read(cursor, committed, records, TimelineFiles.FILE_BYTES);
+            Optional<LogTail.Cursor> next =
+                    log.read(cursor, committed, records, timeline.orElseThrow().fileBytes());
             if (next.isEmpty() || (records.size() == 0 && isStuck(committed, now))) {
                 begin();
             } else if (records.size() == 0) {
                 break;
             } else {
-                store(next.get());
+                storeOrShorten(next.get());
             }
         }
         if (cursor.last().zxid() >= committed) {
@@ -102,11 +107,32 @@ final class LogShipper {
     private boolean isStuck(long committed, Instant now) {
         stuckSince = stuckSince.or(() -> Optional.of(now)).filter(_ -> Zxid.counter(committed) > 0);
         return stuckSince
-                .filter(since -> since.plus(TO_REACH_THE_LOG).isBefore(now))
+                .filter(since -> Duration.between(since, now).abs().compareTo(TO_REACH_THE_LOG) > 0)
                 .isPresent();
     }
 
+    /** The last transaction of a file can be as large as all others together, so a refused file loses at least that. */
+    private void storeOrShorten(LogTail.Cursor next) throws IOException {
+        try {
+            store(next);
+        } catch (FileTooLarge e) {
+            records.reset();
+            Optional<LogTail.Cursor> shorter = log.read(
+                    cursor,
+                    next.last().zxid() - 1,
+                    records,
+                    timeline.orElseThrow().fileBytes());
+            if (shorter.isEmpty() || records.size() == 0) {
+                throw e;
+            }
+            storeOrShorten(shorter.get());
+        }
+    }
+
     private void store(LogTail.Cursor next) throws IOException {
+        if (pieces == 0) {
+            recordLoss();
+        }
         if (pieces % PIECES_IN_FOLDER == 0) {
             folder = cursor.last().zxid();
         }
@@ -121,6 +147,26 @@ final class LogShipper {
         archived = Optional.of(next.last());
         caughtUpAt = next.last().time();
         stuckSince = Optional.empty();
+    }
+
+    /** The target may have refused writes during a restore, so the restored data carry what it gave up. */
+    private void recordLoss() throws IOException {
+        Optional<Mark.Lost> lost = term.predecessors().stream()
+                .flatMap(word -> Mark.parse(word).stream())
+                .flatMap(mark -> mark instanceof Mark.Lost loss ? Stream.of(loss) : Stream.empty())
+                .max(Comparator.comparingLong(Mark::zxid));
+        Optional<TimelineFiles> replaced = lost.isEmpty()
+                ? Optional.empty()
+                : archive.timelines().reversed().stream()
+                        .filter(id -> id.number() < timeline.orElseThrow().id().number())
+                        .findFirst()
+                        .filter(id -> !id.ensemble().equals(ensemble))
+                        .map(archive::files);
+        if (replaced.isPresent()
+                && replaced.get().head().map(Position::zxid).orElse(0L)
+                        < lost.get().zxid()) {
+            replaced.get().add(lost.get());
+        }
     }
 
     private void resume() throws IOException, InterruptedException {
@@ -158,20 +204,37 @@ final class LogShipper {
         Optional<TimelineId> newest = archive.newestTimeline();
         EnsembleId owner = newest.map(TimelineId::ensemble).orElse(ensemble);
         if (!owner.equals(ensemble) && !term.predecessors().contains(owner.value())) {
-            throw new IOException(
-                    ("%s holds the backup of ensemble %s, and this is %s, so nothing is written there; run 'arkeeper restore'"
-                                    + " to continue with its data, or set another backup.target")
-                            .formatted(archive, owner, ensemble));
+            throw new IOException(refusal(owner));
         }
         return newest;
+    }
+
+    /** A restore replaces this ensemble's data, so it is never the first advice. */
+    private String refusal(EnsembleId owner) throws IOException {
+        if (archive.timelines().stream().anyMatch(id -> id.ensemble().equals(ensemble))) {
+            return "ensemble %s has taken %s over by a restore, so this ensemble (%s) writes nothing there any more; set another backup.target"
+                    .formatted(owner, archive, ensemble);
+        }
+        return ("%s holds the backup of ensemble %s, and this is %s, so nothing is written there; set another backup.target."
+                        + " Only if this ensemble replaces that one, run 'arkeeper restore', which replaces all its data")
+                .formatted(archive, owner, ensemble);
     }
 
     /** Gives up the timeline if the target was emptied, or another ensemble has taken it over. */
     synchronized void checkTimeline() throws IOException {
         Optional<TimelineId> newest = archive.newestTimeline();
-        if (pieces > 0 && !newest.equals(timeline.map(TimelineFiles::id))) {
+        if (pieces > 0
+                ? !newest.equals(timeline.map(TimelineFiles::id))
+                : !newest.map(this::writesAfter).orElse(true)) {
             timeline = Optional.empty();
         }
+    }
+
+    /** Whether it writes to this timeline, or has begun a later one. */
+    boolean writesAfter(TimelineId newest) {
+        return timeline.map(TimelineFiles::id)
+                .filter(own -> own.equals(newest) || own.number() > newest.number())
+                .isPresent();
     }
 
     LeaderTerm term() {
@@ -196,6 +259,8 @@ final class LogShipper {
     }
 
     Duration lag() {
-        return hasArchived(term.committed()) ? Duration.ZERO : Duration.between(caughtUpAt, clock.instant());
+        return hasArchived(term.committed())
+                ? Duration.ZERO
+                : Duration.between(caughtUpAt, clock.instant()).abs();
     }
 }

@@ -1,7 +1,9 @@
 package io.arkeeper.member.backup;
 
 import io.arkeeper.core.backup.ArchivedSnapshot;
+import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.Position;
+import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.TimelineFiles;
 import io.arkeeper.member.database.ByteSink;
 import io.arkeeper.member.database.TreeExport;
@@ -12,11 +14,13 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /** Writes the leader's tree to the archive part by part, without a copy in memory or on the volume. */
-record SnapshotUpload(LogShipper shipper, TimelineFiles timeline, InstantSource clock) {
+record SnapshotUpload(LogShipper shipper, Archive archive, TimelineFiles timeline, InstantSource clock) {
 
     private static final Duration LOOK_AT_LOG = Duration.ofMillis(20);
 
-    ArchivedSnapshot run() throws IOException, InterruptedException {
+    /** @param waited see {@link Mark.Waited} */
+    ArchivedSnapshot run(Duration waited) throws IOException, InterruptedException {
+        long key = archive.keyId();
         long start = shipper.term().barrier();
         TreeExport export = shipper.term().export();
         ByteSink content = new ByteSink();
@@ -25,13 +29,17 @@ record SnapshotUpload(LogShipper shipper, TimelineFiles timeline, InstantSource 
             int parts = 0;
             while (export.hasMore()) {
                 requireSameHistory();
-                export.writeZnodes(content, TimelineFiles.FILE_BYTES);
-                timeline.addZnodes(start, ++parts, content);
+                export.writeZnodes(content, timeline.fileBytes());
+                parts = timeline.addZnodes(start, parts, content);
                 content.reset();
             }
             snapshot = new ArchivedSnapshot(
                     start, new Position(shipper.term().barrier(), Instant.ofEpochMilli(clock.millis())), parts);
             awaitArchived(snapshot.end().zxid());
+            if (archive.keyId() != key) {
+                throw new IOException("the key changed during a snapshot; it is taken again");
+            }
+            timeline.add(new Mark.Waited(start, waited));
         } catch (IOException e) {
             discard(start, e);
             throw e;

@@ -1,6 +1,8 @@
 package io.arkeeper.member.backup;
 
 import io.arkeeper.core.backup.ArchivedSnapshot;
+import io.arkeeper.core.backup.BackupSchedule;
+import io.arkeeper.core.backup.Clocks;
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.backup.archive.Archive;
@@ -16,22 +18,26 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The slow work of one term: snapshots when they are due or close a gap, and retention. */
+/** The snapshots of one term: when they are due, close a gap, or follow a new key. */
 final class Upkeep {
 
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
     private static final Duration LIST_PIECES = Duration.ofHours(1);
+
+    private record Sealed(ArchivedSnapshot snapshot, Optional<Long> key) {}
 
     private final LogShipper shipper;
     private final Archive archive;
     private final BackupSettings settings;
     private final AtomicBoolean snapshotWanted;
     private final InstantSource clock;
+    private final Observations observations;
 
     private volatile Optional<ArchivedSnapshot> newest = Optional.empty();
     private volatile List<Verification> verifications = List.of();
 
-    private Instant nextListing = Instant.MIN;
+    private Optional<Sealed> sealed = Optional.empty();
+    private Duration nextListing;
     private long bytesAtSnapshot;
 
     Upkeep(
@@ -39,15 +45,19 @@ final class Upkeep {
             Archive archive,
             BackupSettings settings,
             AtomicBoolean snapshotWanted,
-            InstantSource clock) {
+            InstantSource clock,
+            Observations observations) {
         this.shipper = shipper;
         this.archive = archive;
         this.settings = settings;
         this.snapshotWanted = snapshotWanted;
         this.clock = clock;
+        this.observations = observations;
+        this.nextListing = observations.passed();
     }
 
     void run() throws IOException, InterruptedException {
+        observations.lookAt(archive);
         shipper.checkTimeline();
         Optional<TimelineFiles> timeline = shipper.timeline();
         if (timeline.isEmpty()) {
@@ -56,45 +66,66 @@ final class Upkeep {
         if (Zxid.counter(shipper.term().committed()) == 0) {
             shipper.term().barrier(); // a member that is sent a full copy in this epoch can continue only within it
         }
-        Instant now = clock.instant();
         verifications = archive.verifications();
         newest = timeline.get().snapshots().reversed().stream().findFirst();
-        try {
-            if (needsSnapshot(timeline.get(), now)) {
-                snapshot(timeline.get());
-            }
-        } finally {
-            if (!now.isBefore(nextListing)) { // also after a failure, because it makes room in a full target
-                archive.keepFrom(now.minus(settings.retention()));
-                nextListing = now.plus(LIST_PIECES);
-            }
+        newest.map(snapshot -> snapshot.end().time()).ifPresent(this::reportIfFuture);
+        if (snapshotWanted.get() || newest.isEmpty() || isOutdated(timeline.get(), newest.get())) {
+            snapshot(timeline.get());
         }
     }
 
-    private boolean needsSnapshot(TimelineFiles timeline, Instant now) throws IOException {
-        if (snapshotWanted.get()
-                || newest.isEmpty()
-                || settings.schedule()
-                        .needsSnapshot(newest.get(), shipper.bytes() - bytesAtSnapshot, lastVerification(), now)) {
-            return true;
+    private void reportIfFuture(Instant taken) {
+        if (Clocks.isFuture(taken, clock.instant())) {
+            observations.report(
+                    Observations.Kind.FUTURE_TIME,
+                    "The backup has a snapshot from the future (%s), so a leader's clock was wrong or is; use the same time server on all nodes"
+                            .formatted(taken));
         }
-        if (now.isBefore(nextListing) || timeline.list(newest.get().start()).isComplete()) {
+    }
+
+    private boolean isOutdated(TimelineFiles timeline, ArchivedSnapshot snapshot) throws IOException {
+        BackupSchedule schedule = settings.schedule();
+        return schedule.needsSnapshot(snapshot, shipper.bytes() - bytesAtSnapshot, lastVerification(), clock.instant())
+                || observations.waitedSince(snapshot).compareTo(schedule.snapshotEvery()) >= 0
+                || hasOtherKey(timeline, snapshot)
+                || lacksFiles(timeline, snapshot);
+    }
+
+    /** A new key restores nothing without a snapshot that it has encrypted. */
+    private boolean hasOtherKey(TimelineFiles timeline, ArchivedSnapshot snapshot) throws IOException {
+        if (sealed.filter(known -> known.snapshot().equals(snapshot)).isEmpty()) {
+            sealed = Optional.of(new Sealed(snapshot, timeline.keyId(snapshot)));
+        }
+        return !sealed.get().key().equals(Optional.of(archive.keyId()));
+    }
+
+    private boolean lacksFiles(TimelineFiles timeline, ArchivedSnapshot snapshot) throws IOException {
+        if (observations.passed().compareTo(nextListing) < 0) {
             return false;
         }
-        LOG.warn("the backup in {} has a gap, because files were deleted there; a new snapshot closes it", archive);
-        return true;
+        boolean complete = timeline.hasParts(snapshot)
+                && timeline.log(snapshot, Long.MAX_VALUE).isComplete();
+        nextListing = observations.passed().plus(LIST_PIECES);
+        if (!complete) {
+            observations.report(
+                    Observations.Kind.DELETED_FILES,
+                    "Files of the backup in %s were deleted after %s, and a new snapshot closes the gap; check who deletes there, such as a lifecycle rule"
+                            .formatted(archive, snapshot.end().time()));
+        }
+        return !complete;
     }
 
     private void snapshot(TimelineFiles timeline) throws IOException, InterruptedException {
         snapshotWanted.set(false);
         bytesAtSnapshot = shipper.bytes();
         try {
-            newest = Optional.of(new SnapshotUpload(shipper, timeline, clock).run());
+            newest = Optional.of(new SnapshotUpload(shipper, archive, timeline, clock).run(observations.waited()));
         } catch (IOException e) {
             snapshotWanted.set(true);
             throw e;
         }
         LOG.info("archived a snapshot of {}", newest.get().end());
+        observations.lookAt(archive);
     }
 
     Optional<Instant> snapshotAt() {
@@ -102,13 +133,12 @@ final class Upkeep {
     }
 
     Optional<Verification> lastVerification() {
-        return verifications.reversed().stream().findFirst();
+        return Verification.last(verifications, clock.instant());
     }
 
     Optional<Instant> verifiedAt() {
-        return verifications.reversed().stream()
-                .filter(Verification::passed)
-                .map(Verification::at)
-                .findFirst();
+        return Verification.last(
+                        verifications.stream().filter(Verification::passed).toList(), clock.instant())
+                .map(Verification::at);
     }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.member.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.member.config.BackupSettings;
 import java.io.BufferedReader;
@@ -35,7 +36,7 @@ final class VerificationProcess {
                 System.getProperty("java.class.path")));
         command.addAll(ProgramLine.arguments(ReplayMemory.available()));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().keySet().removeAll(ProgramLine.JVM_VARIABLES);
+        SecondJvm.dropOptions(builder.environment());
         Process process = builder.start();
         running.set(Optional.of(process));
         try (Writer request = process.outputWriter(UTF_8)) {

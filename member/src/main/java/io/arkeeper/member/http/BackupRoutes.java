@@ -1,14 +1,20 @@
 package io.arkeeper.member.http;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.Verdict;
+import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.Archiver;
+import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.lifecycle.RestoreRequests;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Backup and restore on {@code controlPort}.
@@ -16,7 +22,7 @@ import java.util.Optional;
  * <table>
  *   <caption>Paths</caption>
  *   <tr><td>POST /backup</td><td>202 and the member's time. The leader archives what is committed; with the body
- *   {@code snapshot} also a snapshot</td></tr>
+ *   {@code snapshot} also a snapshot, with {@code end} also that nothing has followed</td></tr>
  *   <tr><td>POST /backup/program</td><td>JSON for the program that reads backups; a scheduled verification makes room for it</td></tr>
  *   <tr><td>POST /restore</td><td>202 or 409 for an order; an empty body deletes a replayed backup</td></tr>
  * </table>
@@ -36,13 +42,37 @@ record BackupRoutes(Member member, RestoreRequests restores) {
             return HttpAnswer.text(409, "it does not lead, or backup.target is not set");
         }
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        archiver.ifPresent(body.equals("snapshot") ? Archiver::requestSnapshot : Archiver::refresh);
+        switch (body) {
+            case "snapshot" -> archiver.get().requestSnapshot();
+            case "end" -> archiver.get().markEnd();
+            default -> archiver.get().refresh();
+        }
         return HttpAnswer.text(202, now.toString());
     }
 
     private HttpAnswer program(String unused) throws IOException {
         member.archiver().ifPresent(Archiver::cancelVerification);
-        return HttpAnswer.json(JSON.std.asString(restores.programContext()));
+        return HttpAnswer.json(JSON.std.asString(new FieldWriter()
+                .putAll(restores.programContext())
+                .putIfKnown("txnLog", member.settings().txnLog().map(Path::toString))
+                .put("ownZnodes", PresentData.BUILT_IN_ZNODES + chroots())
+                .toMap()));
+    }
+
+    /** With their parents. */
+    private long chroots() {
+        try {
+            return new ChrootsFile(member.settings().config())
+                    .read().stream()
+                            .flatMap(chroot -> Stream.iterate(
+                                    chroot.path(),
+                                    path -> path.length() > 1,
+                                    path -> path.substring(0, path.lastIndexOf('/'))))
+                            .distinct()
+                            .count();
+        } catch (InvalidSetting e) {
+            return 0; // the leader creates none of them
+        }
     }
 
     private HttpAnswer restore(String body) throws IOException {

@@ -51,6 +51,7 @@ import io.arkeeper.member.server.TrialWrite;
 import io.arkeeper.member.superuser.SuperuserSessions;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -284,6 +285,7 @@ public final class Member {
             membership.start();
             chroots.start();
             backup = settings.backup().target().map(_ -> new MemberBackup(settings, own, embedded, status, metrics));
+            archiver().ifPresent(running -> running.compareClockWith(this::leadersTime));
             leaderLoop = Optional.of(membership);
             Thread.ofPlatform().daemon().name("rehearse-stop").start(this::rehearseStop);
             embedded.run();
@@ -360,6 +362,15 @@ public final class Member {
 
     Optional<MemberDisk> disk() {
         return disk;
+    }
+
+    private Optional<Instant> leadersTime() {
+        return status.get()
+                .server()
+                .flatMap(ServerView::leader)
+                .flatMap(
+                        id -> Optional.ofNullable(questions.reports(List.of(id)).get(id)))
+                .flatMap(PeerReport::time);
     }
 
     SortedMap<MemberId, PeerReport> reports() {

@@ -29,6 +29,10 @@ public final class BackupMetrics {
                 "arkeeper_backup_failing",
                 "1 where the backup or its verification fails, otherwise 0",
                 now -> now.problem().or(now::verificationProblem).isPresent() ? 1 : 0);
+        gauge(
+                "arkeeper_backup_incidents",
+                "Jumps of the clock, times from the future and deleted files that were noticed during the last day",
+                now -> now.incidents().size());
         time(
                 "arkeeper_backup_transaction_timestamp_seconds",
                 "Time of the newest archived transaction",

@@ -55,7 +55,8 @@ final class PeerAnswer {
                     OptionalLong.empty(),
                     false,
                     Optional.of(tls),
-                    Optional.empty());
+                    Optional.empty(),
+                    report.time());
         }
         return new PeerReport(
                 statement,
@@ -63,7 +64,8 @@ final class PeerAnswer {
                 report.epoch().map(OptionalLong::of).orElseGet(OptionalLong::empty),
                 report.leaving(),
                 Optional.of(tls),
-                objection(report));
+                objection(report),
+                report.time());
     }
 
     private static Optional<String> objection(MemberReport report) {

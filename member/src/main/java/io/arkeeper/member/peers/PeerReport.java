@@ -6,6 +6,7 @@ import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.core.forming.PeerStatement.Silent;
 import io.arkeeper.core.tls.TlsState;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
  * @param leaving whether it asks to be removed before it stops
  * @param tls its state of TLS between members; empty if it did not answer
  * @param objection why it must not join: it is another member, or runs another version
+ * @param time its clock when it answered
  */
 public record PeerReport(
         PeerStatement statement,
@@ -25,11 +27,18 @@ public record PeerReport(
         OptionalLong epoch,
         boolean leaving,
         Optional<TlsState> tls,
-        Optional<String> objection) {
+        Optional<String> objection,
+        Optional<Instant> time) {
 
     static PeerReport silent(String reason) {
         return new PeerReport(
-                new Silent(reason), Optional.empty(), OptionalLong.empty(), false, Optional.empty(), Optional.empty());
+                new Silent(reason),
+                Optional.empty(),
+                OptionalLong.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Of another member than the expected one, which is not asked anything. */
@@ -40,7 +49,8 @@ public record PeerReport(
                 OptionalLong.empty(),
                 false,
                 Optional.empty(),
-                Optional.of("it is " + other));
+                Optional.of("it is " + other),
+                Optional.empty());
     }
 
     /** The member that answered, where that is not the one that was asked. */

@@ -26,7 +26,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +47,7 @@ final class ArchivingIT {
 
     private Archive archive;
     private LogShipper shipper;
-    private Upkeep upkeep;
+    private TestBackup backup;
 
     @BeforeEach
     void begin() throws Exception {
@@ -59,17 +58,18 @@ final class ArchivingIT {
     }
 
     private void newTerm(EnsembleId ensemble) {
-        shipper = new LogShipper(leader, ensemble, archive, leader.log(), leader);
-        upkeep = new Upkeep(shipper, archive, BackupSettings.read(Map.of()), new AtomicBoolean(), leader);
+        backup = new TestBackup(leader, archive, Duration.ofDays(7)).lead(ensemble);
+        shipper = backup.duty.shipper();
     }
 
     private void work() throws Exception {
-        shipper.ship();
-        upkeep.run();
+        backup.work();
     }
 
     private long restored(Moment moment) throws IOException {
-        return Replay.to(moment, archive, archive.catalog(), _ -> {}).reached().zxid();
+        return Replay.to(moment, archive, archive.catalog(leader.instant()), _ -> {})
+                .reached()
+                .zxid();
     }
 
     private void assertComplete(int timelines) throws IOException {
@@ -245,7 +245,8 @@ final class ArchivingIT {
         leader.pass(Duration.ofDays(1));
         work();
         Files.delete(files("/znodes/").getLast());
-        archive.keepFrom(Instant.MAX);
+        leader.pass(Duration.ofDays(30));
+        assertThatThrownBy(backup.duty.pruning()::run).hasMessageContaining("is damaged");
         assertComplete(1);
     }
 
@@ -265,7 +266,8 @@ final class ArchivingIT {
         leader.pass(Duration.ofDays(30));
         newTerm(new EnsembleId("b".repeat(16)));
         assertThatThrownBy(shipper::ship).hasMessageContaining("holds the backup of ensemble " + OWN);
-        upkeep.run();
+        backup.duty.upkeep().run();
+        backup.duty.pruning().run();
         assertThat(files("")).isEqualTo(before);
     }
 
@@ -290,7 +292,9 @@ final class ArchivingIT {
         }
         assertThat(files("/snapshots/")).hasSizeBetween(2, 8).hasSameSizeAs(files("/znodes/"));
         assertThat(files("/log/")).hasSizeLessThan(25);
-        archive.keepFrom(Instant.MAX);
+        leader.pass(Duration.ofDays(30));
+        backup.duty.pruning().run();
+        assertThat(files("/snapshots/")).hasSize(1);
         assertComplete(1);
     }
 

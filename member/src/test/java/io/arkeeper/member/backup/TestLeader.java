@@ -11,27 +11,61 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.TxnDigest;
 import org.apache.zookeeper.txn.TxnHeader;
 
-/** ZooKeeper's own log and tree, with a clock and commits that a test controls. Each transaction creates a znode. */
+/** ZooKeeper's own log and tree, with a clock and commits that a test controls. Each write creates a znode. */
 final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
+    private static final Instant START = Instant.parse("2026-03-01T00:00:00Z");
+
     private final GuardedDatabase files;
-    private final DataTree tree = new DataTree();
-    private Instant now = Instant.parse("2026-03-01T00:00:00Z");
+    private final DataTree tree;
+    private Duration passed = Duration.ZERO;
+    private Duration clockAhead = Duration.ZERO;
     private long logged = 1L << 32;
     private long committed = logged;
     private int znodeBytes;
+    private List<String> predecessors = List.of();
 
     TestLeader(Path volume) throws IOException {
+        this(volume, new DataTree());
+    }
+
+    private TestLeader(Path volume, DataTree tree) throws IOException {
+        this.tree = tree;
         files = new GuardedDatabase(
                 volume.resolve("log").toFile(), volume.resolve("data").toFile(), _ -> {});
+    }
+
+    /** As a server loads the snapshot in a directory. */
+    static DataTree load(Path directory) throws IOException {
+        DataTree loaded = new DataTree();
+        new FileSnap(directory.toFile()).deserialize(loaded, new TreeMap<>());
+        return loaded;
+    }
+
+    /** Closes this leader, and returns the first one of restored data. */
+    TestLeader restored(Path directory, long epoch, List<String> replaced) throws IOException {
+        close();
+        TestLeader next = new TestLeader(directory, load(directory));
+        next.passed = passed;
+        next.logged = (epoch + 1) << 32;
+        next.follow(replaced);
+        next.write();
+        return next;
+    }
+
+    void follow(List<String> replaced) {
+        predecessors = replaced;
     }
 
     LogTail log() {
@@ -40,11 +74,16 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
 
     /** Logs a transaction that no quorum has acknowledged. */
     void propose() throws IOException {
+        propose(
+                ZooDefs.OpCode.create,
+                new CreateTxn("/n" + (logged + 1), new byte[znodeBytes], ZooDefs.Ids.OPEN_ACL_UNSAFE, false, -1));
+    }
+
+    private void propose(int type, Record transaction) throws IOException {
         pass(Duration.ofSeconds(1));
-        TxnHeader header = new TxnHeader(1, 0, ++logged, millis(), ZooDefs.OpCode.create);
-        CreateTxn create = new CreateTxn("/n" + logged, new byte[znodeBytes], ZooDefs.Ids.OPEN_ACL_UNSAFE, false, -1);
-        tree.processTxn(header, create);
-        Request request = new Request(1, 0, header.getType(), header, create, logged);
+        TxnHeader header = new TxnHeader(1, 0, ++logged, millis(), type);
+        tree.processTxn(header, transaction);
+        Request request = new Request(1, 0, type, header, transaction, logged);
         request.setTxnDigest(new TxnDigest(2, tree.getTreeDigest()));
         files.append(request);
         files.commit();
@@ -52,6 +91,12 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
 
     long write() throws IOException {
         propose();
+        committed = logged;
+        return committed;
+    }
+
+    long commit(int type, Record transaction) throws IOException {
+        propose(type, transaction);
         committed = logged;
         return committed;
     }
@@ -81,12 +126,25 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
     }
 
     void pass(Duration time) {
-        now = now.plus(time);
+        passed = passed.plus(time);
+    }
+
+    /** Sets the clock, while no time passes. */
+    void jump(Duration step) {
+        clockAhead = clockAhead.plus(step);
+    }
+
+    Duration passed() {
+        return passed;
+    }
+
+    Instant realTime() {
+        return START.plus(passed);
     }
 
     @Override
     public Instant instant() {
-        return now;
+        return realTime().plus(clockAhead);
     }
 
     @Override
@@ -111,7 +169,7 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
 
     @Override
     public List<String> predecessors() {
-        return List.of();
+        return predecessors;
     }
 
     @Override

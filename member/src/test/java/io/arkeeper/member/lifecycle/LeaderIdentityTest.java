@@ -31,7 +31,14 @@ final class LeaderIdentityTest {
         Answered answer = new Answered(DiskContent.DATA, 3, Optional.of(THREE), leader.isPresent(), ensemble);
         peers.put(
                 new MemberId(id),
-                new PeerReport(answer, leader, OptionalLong.empty(), false, Optional.empty(), Optional.empty()));
+                new PeerReport(
+                        answer,
+                        leader,
+                        OptionalLong.empty(),
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     private Optional<EnsembleId> findAs(String role) {

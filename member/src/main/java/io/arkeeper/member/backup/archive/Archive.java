@@ -3,9 +3,7 @@ package io.arkeeper.member.backup.archive;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ArchivedSnapshot;
 import io.arkeeper.core.backup.BackupTarget;
-import io.arkeeper.core.backup.Catalog;
-import io.arkeeper.core.backup.Retention;
-import io.arkeeper.core.backup.Timeline;
+import io.arkeeper.core.backup.Outline;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.member.backup.store.FolderStore;
@@ -18,10 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.function.Consumer;
 
 /**
  * A backup in a store. The names say everything that is needed to plan a restore, so there is no index to rewrite.
@@ -38,10 +35,12 @@ public final class Archive {
     private static final Duration S3_TIMEOUT = Duration.ofSeconds(60); // a file of 4 MiB at 70 kB/s
 
     private final ObjectStore store;
+    private final Keys keys;
     private final Envelope envelope;
 
     public Archive(ObjectStore store, Keys keys) {
         this.store = store;
+        this.keys = keys;
         this.envelope = new Envelope(keys);
     }
 
@@ -61,6 +60,16 @@ public final class Archive {
         return new Archive(store, keys);
     }
 
+    /** See {@link ObjectStore#withRepeatedReads}. */
+    public Archive withRepeatedReads(Consumer<String> say) {
+        return new Archive(store.withRepeatedReads(say), keys);
+    }
+
+    /** Identifies the key that encrypts new files. */
+    public long keyId() throws IOException {
+        return keys.currentId();
+    }
+
     /** The oldest first. */
     public List<TimelineId> timelines() throws IOException {
         return store.list(ROOT).stream()
@@ -76,27 +85,45 @@ public final class Archive {
         return new TimelineFiles(store, envelope, timeline, ROOT + timeline.name() + "/");
     }
 
-    /**
-     * Lists every file.
-     *
-     * @throws InvalidSetting where there is no backup that this version reads
-     */
+    /** In any timeline. */
+    public Optional<ArchivedSnapshot> newestSnapshot() throws IOException {
+        for (TimelineId id : timelines().reversed()) {
+            List<ArchivedSnapshot> snapshots = files(id).snapshots();
+            if (!snapshots.isEmpty()) {
+                return Optional.of(snapshots.getLast());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The oldest first. */
+    public List<Outline> outlines() throws IOException {
+        List<Outline> outlines = new ArrayList<>();
+        for (TimelineId id : timelines()) {
+            outlines.add(new Outline(id, files(id).snapshots(), files(id).marks()));
+        }
+        return outlines;
+    }
+
+    /** By this machine's clock. */
     public Catalog catalog() throws IOException {
+        return catalog(Instant.now());
+    }
+
+    /** @throws InvalidSetting where there is no backup that this version reads */
+    public Catalog catalog(Instant now) throws IOException {
         if (store.list("").contains("v2")) {
             throw new InvalidSetting(
                     "%s holds a backup of format 2, expected 1; use the version of Arkeeper that wrote it"
                             .formatted(store));
         }
-        List<Timeline> timelines = new ArrayList<>();
-        for (TimelineId id : timelines()) {
-            timelines.add(files(id).list(0));
-        }
+        List<Outline> timelines = outlines();
         if (timelines.isEmpty()) {
             throw new InvalidSetting(
                     "%s holds no backup, expected a folder v1 with timelines in it; check the name, and 'arkeeper status'"
                             .formatted(store));
         }
-        return new Catalog(timelines);
+        return new Catalog(this, timelines, now, Optional.empty());
     }
 
     /** The oldest first. */
@@ -110,37 +137,8 @@ public final class Archive {
         store.create(VERIFIED + verification.name(), ByteBuffer.allocate(0));
     }
 
-    /** Deletes what no moment from this time on needs, see {@link Retention}. A damaged snapshot replaces no older one. */
-    public void keepFrom(Instant time) throws IOException {
-        SequencedMap<TimelineId, List<ArchivedSnapshot>> snapshots = new LinkedHashMap<>();
-        for (TimelineId id : timelines()) {
-            snapshots.put(id, files(id).snapshots());
-        }
-        Optional<Retention.Oldest> oldest = Retention.oldest(snapshots, time);
-        if (oldest.isEmpty()) {
-            return;
-        }
-        ArchivedSnapshot kept = oldest.get().snapshot();
-        boolean replacesOthers = !snapshots.values().stream()
-                .flatMap(List::stream)
-                .findFirst()
-                .orElseThrow()
-                .equals(kept);
-        if (replacesOthers && !files(oldest.get().timeline()).isIntact(kept)) {
-            return;
-        }
-        for (TimelineId id : snapshots.keySet()) {
-            if (id.number() < oldest.get().timeline().number()) {
-                files(id).deleteBefore(Long.MAX_VALUE);
-            }
-        }
-        files(oldest.get().timeline()).deleteBefore(kept.start());
-        for (Verification old : verifications().reversed().stream()
-                .skip(1)
-                .filter(each -> each.at().isBefore(time))
-                .toList()) {
-            store.delete(VERIFIED + old.name());
-        }
+    public void delete(Verification verification) throws IOException {
+        store.delete(VERIFIED + verification.name());
     }
 
     @Override

@@ -108,6 +108,13 @@ final class Envelope {
         return after < 0.9 * before;
     }
 
+    /** As {@link Keys#currentId()} was when the file was sealed; empty for a file without a header. */
+    static Optional<Long> keyId(byte[] sealed) {
+        return sealed.length < HEADER_BYTES
+                ? Optional.empty()
+                : Optional.of(ByteBuffer.wrap(sealed).getLong(HEADER_BYTES - SALT_BYTES - Long.BYTES));
+    }
+
     byte[] open(String name, byte[] sealed) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(sealed);
         int end = sealed.length - Integer.BYTES;

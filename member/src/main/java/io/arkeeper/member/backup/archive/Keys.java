@@ -47,10 +47,12 @@ public final class Keys {
                 .map(key -> key.getBytes(UTF_8))
                 .filter(key -> id(key) == id)
                 .findFirst()
-                .orElseThrow(() -> new IOException(
-                        ("the backup is encrypted with a key (id %016x) that is not here; give it with --key-file,"
-                                        + " or add it to the Secret of backup.encryption.existingSecret")
-                                .formatted(id)));
+                .orElseThrow(() -> new MissingKey(id));
+    }
+
+    /** Of the key that encrypts; 0 where there is none. */
+    long currentId() throws IOException {
+        return current().map(Keys::id).orElse(0L);
     }
 
     static long id(byte[] key) {

@@ -2,17 +2,17 @@ package io.arkeeper.member.backup.archive;
 
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ArchivedSnapshot;
-import io.arkeeper.core.backup.Catalog;
 import io.arkeeper.core.backup.LogPiece;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.Timeline;
+import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.database.LogRecords;
 import io.arkeeper.member.database.ReplayedTree;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -20,55 +20,73 @@ import java.util.stream.IntStream;
 /** The tree of one moment without ephemeral nodes: a snapshot and the transactions after it, checked by their digests. */
 public final class Replay {
 
+    private final TimelineId timeline;
     private final ArchivedSnapshot snapshot;
-    private final Moment moment;
+    private final long upTo;
     private final ReplayedTree tree;
     private Position reached;
     private long transactions;
     private long digests;
 
-    /** @throws DamagedBackup where a file or a digest does not match */
-    public Replay(Archive archive, Timeline timeline, ArchivedSnapshot snapshot, Moment moment) throws IOException {
+    /**
+     * @param timeline with the pieces from the snapshot up to the transaction
+     * @throws DamagedBackup where a file is missing, or a file or a digest does not match
+     */
+    public Replay(Archive archive, Timeline timeline, ArchivedSnapshot snapshot, long upTo) throws IOException {
+        if (timeline.reach(snapshot) < Math.max(upTo, snapshot.end().zxid())) {
+            throw new DamagedBackup("transactions after %s are missing in %s"
+                    .formatted(
+                            Zxid.text(timeline.reach(snapshot)), timeline.id().name()));
+        }
         TimelineFiles files = archive.files(timeline.id());
+        this.timeline = timeline.id();
         this.snapshot = snapshot;
-        this.moment = moment;
+        this.upTo = upTo;
         this.reached = new Position(snapshot.start(), Instant.EPOCH);
         this.tree = new ReplayedTree(new ReadAhead(
                 IntStream.rangeClosed(0, snapshot.parts()).mapToObj(part -> () -> files.read(snapshot, part))));
         List<LogPiece> chain = timeline.chain(snapshot);
         ReadAhead pieces = new ReadAhead(chain.stream().map(piece -> () -> files.read(piece)));
         for (LogPiece piece : chain) {
-            if (moment.equals(new Moment.AtZxid(reached.zxid())) || !apply(piece, next(pieces))) {
+            if (reached.zxid() == upTo || !apply(piece, next(pieces))) {
                 break;
             }
         }
-        if (moment instanceof Moment.AtZxid(long zxid) && zxid != reached.zxid() && Zxid.counter(zxid) > 0) {
+        if (upTo != reached.zxid() && Zxid.counter(upTo) > 0) {
             throw new InvalidSetting(
-                    "no transaction %s was committed; the one before it is %s".formatted(moment, reached));
+                    "no transaction %s was committed; the one before it is %s".formatted(Zxid.text(upTo), reached));
         }
         tree.endSessions(reached.zxid());
     }
 
     /**
-     * Replays from the newest snapshot that is not damaged.
+     * Replays from the newest snapshot that is not damaged. Damage that two snapshots share is in the log, which all
+     * older ones need too.
      *
      * @param say is told of the damaged ones
      */
     public static Replay to(Moment moment, Archive archive, Catalog catalog, Consumer<String> say) throws IOException {
         Catalog.Source source = catalog.sourceOf(moment);
-        for (Iterator<ArchivedSnapshot> snapshots = source.snapshots().iterator(); ; ) {
-            ArchivedSnapshot snapshot = snapshots.next();
+        TimelineFiles files = archive.files(source.timeline().id());
+        List<DamagedBackup> damage = new ArrayList<>();
+        for (ArchivedSnapshot snapshot : source.timeline().snapshotsFor(source.zxid())) {
+            Timeline log = damage.isEmpty() ? source.log() : files.log(snapshot, source.zxid());
+            if (log.reach(snapshot) < source.zxid()) {
+                break;
+            }
             try {
                 say.accept("replaying %s from the snapshot of %s"
                         .formatted(archive, snapshot.end().time()));
-                return new Replay(archive, source.timeline(), snapshot, moment);
+                return new Replay(archive, log, snapshot, source.zxid());
             } catch (DamagedBackup e) {
-                if (!snapshots.hasNext()) {
+                if (!damage.isEmpty() && damage.getLast().what().equals(e.what())) {
                     throw e;
                 }
                 say.accept(e.what());
+                damage.add(e);
             }
         }
+        throw damage.getLast();
     }
 
     private byte[] next(ReadAhead pieces) throws IOException {
@@ -83,7 +101,7 @@ public final class Replay {
     private boolean apply(LogPiece piece, byte[] content) throws IOException {
         for (LogRecords records = new LogRecords(content); records.next(); ) {
             Position next = records.position();
-            if (next.zxid() > snapshot.end().zxid() && !moment.includes(next)) {
+            if (next.zxid() > upTo) {
                 return false;
             }
             if (Zxid.follows(reached.zxid(), next.zxid())) {
@@ -116,6 +134,10 @@ public final class Replay {
 
     public ReplayedTree tree() {
         return tree;
+    }
+
+    public TimelineId timeline() {
+        return timeline;
     }
 
     public Position reached() {

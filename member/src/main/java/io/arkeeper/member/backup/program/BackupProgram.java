@@ -3,22 +3,14 @@ package io.arkeeper.member.backup.program;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.InvalidSetting;
-import io.arkeeper.core.backup.Catalog;
 import io.arkeeper.core.backup.ProgramLine;
-import io.arkeeper.core.backup.Timeline;
-import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.DamagedBackup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,36 +58,12 @@ public final class BackupProgram {
         Archive archive = request.archive(dialogue);
         String task = request.required("task");
         return switch (task) {
-            case "list" -> list(archive);
+            case "list" -> new ListTask(archive).run(request);
             case "verify" -> new VerifyTask(archive, dialogue).run(request);
             case "prepare" -> new PrepareTask(archive, dialogue).run(request);
             case "path" -> new PathTask(archive, dialogue).run(request);
             default ->
                 throw new InvalidSetting("the image does not know the task '%s'; upgrade the release".formatted(task));
         };
-    }
-
-    private static Map<String, Object> list(Archive archive) throws IOException {
-        Catalog catalog = archive.catalog();
-        List<Map<String, Object>> ranges = new ArrayList<>();
-        for (Timeline timeline : catalog.timelines()) {
-            for (Timeline.Range range : timeline.ranges()) {
-                Map<String, Object> fields = new LinkedHashMap<>();
-                fields.put("timeline", timeline.id().number());
-                fields.put("ensemble", timeline.id().ensemble().value());
-                fields.put("from", range.from().time().toString());
-                fields.put("fromZxid", Zxid.text(range.from().zxid()));
-                fields.put("to", range.to().time().toString());
-                fields.put("toZxid", Zxid.text(range.to().zxid()));
-                fields.put("followedBy", catalog.after(timeline, range).name().toLowerCase(Locale.ROOT));
-                ranges.add(fields);
-            }
-        }
-        Map<String, Object> fields = new TreeMap<>(Map.of("target", archive.toString(), "ranges", ranges));
-        archive.verifications().reversed().stream()
-                .findFirst()
-                .ifPresent(last -> fields.put(
-                        "verification", new TreeMap<>(Map.of("at", last.at().toString(), "passed", last.passed()))));
-        return fields;
     }
 }

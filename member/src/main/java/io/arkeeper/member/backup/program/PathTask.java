@@ -3,6 +3,7 @@ package io.arkeeper.member.backup.program;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.client.SuperuserShell;
 import java.io.IOException;
@@ -18,7 +19,9 @@ record PathTask(Archive archive, Dialogue dialogue) {
 
     Map<String, Object> run(ProgramRequest request) throws IOException, InterruptedException {
         String path = request.required("path");
-        Replay replay = Replay.to(request.moment(), archive, archive.catalog(), dialogue::say);
+        Catalog catalog = request.catalog(archive);
+        Replay replay = request.replay(catalog, dialogue);
+        UnsavedData unsaved = UnsavedData.of(request, catalog, dialogue);
         dialogue.say(replay.sentence());
         if (replay.tree().znode(path).isEmpty()) {
             throw new InvalidSetting(
@@ -33,6 +36,13 @@ record PathTask(Archive archive, Dialogue dialogue) {
             List<PathChange> changes = PathComparison.changes(replay.tree(), live, path);
             boolean dryRun = request.isTrue("dryRun");
             show(changes, dryRun ? changes.size() : SHOWN);
+            unsaved.requireAccepted(
+                    changes.stream()
+                            .filter(change ->
+                                    change.kind() == PathChange.Kind.DELETE || change.kind() == PathChange.Kind.DATA)
+                            .map(PathChange::path)
+                            .toList(),
+                    live);
             if (!dryRun && !changes.isEmpty()) {
                 String consequence = "%s gets its state of %s.".formatted(path, replay.reached());
                 if (dialogue.ask(ProgramLine.Kind.CONFIRM, consequence).isEmpty()) {

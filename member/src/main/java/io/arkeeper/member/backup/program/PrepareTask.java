@@ -2,9 +2,11 @@ package io.arkeeper.member.backup.program;
 
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.EnsembleId;
-import io.arkeeper.core.backup.Catalog;
+import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.disk.RestoreFiles;
@@ -21,13 +23,15 @@ import java.util.TreeSet;
 record PrepareTask(Archive archive, Dialogue dialogue) {
 
     Map<String, Object> run(ProgramRequest request) throws IOException {
-        Catalog catalog = archive.catalog();
-        Replay replay = Replay.to(request.moment(), archive, catalog, dialogue::say);
+        Catalog catalog = request.catalog(archive);
+        Replay replay = request.replay(catalog, dialogue);
         dialogue.say(replay.sentence());
         EnsembleId ensemble = EnsembleId.random(new SecureRandom());
         long epoch = catalog.epochAfter(Long.parseLong(request.required("epoch")));
         Set<String> predecessors = new TreeSet<>(request.texts("ensembles"));
         predecessors.addAll(request.texts("replaced"));
+        UnsavedData unsaved = UnsavedData.of(request, catalog, dialogue);
+        unsaved.loss().ifPresent(loss -> predecessors.add(new Mark.Lost(loss.newest()).name()));
         String owner = catalog.timelines().getLast().id().ensemble().value();
         if (request.isOwnTarget() && predecessors.add(owner)) {
             dialogue.say(
@@ -38,13 +42,12 @@ record PrepareTask(Archive archive, Dialogue dialogue) {
         Path directory = files.prepare(ensemble);
         requireRoom(directory, replay.tree().snapshotBytes());
         replay.tree().save(directory, epoch, predecessors);
-        return Map.of(
-                "ensemble",
-                ensemble.value(),
-                "epoch",
-                epoch,
-                "moment",
-                replay.reached().toString());
+        return new FieldWriter()
+                .put("ensemble", ensemble.value())
+                .put("epoch", epoch)
+                .put("moment", replay.reached().toString())
+                .putAll(unsaved.fields())
+                .toMap();
     }
 
     /** The member must be able to start with it, and its present data stay on the volume. */

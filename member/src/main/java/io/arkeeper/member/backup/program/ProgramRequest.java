@@ -4,9 +4,14 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.BackupTarget;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.MomentParser;
+import io.arkeeper.core.report.FieldReader;
+import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.Keys;
+import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.config.BackupSettings;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -40,7 +45,9 @@ record ProgramRequest(Map<String, Object> fields) {
 
     /** The command has refused future times already, by its own clock. */
     Moment moment() {
-        return new MomentParser(Instant.now().plus(Duration.ofDays(1)), ZoneOffset.UTC)
+        return new MomentParser(
+                        text("now").map(Instant::parse).orElseGet(Instant::now).plus(Duration.ofDays(1)),
+                        ZoneOffset.UTC)
                 .parse(text("at").orElse("latest"));
     }
 
@@ -49,21 +56,53 @@ record ProgramRequest(Map<String, Object> fields) {
         return text("folder").or(() -> text("from")).isEmpty();
     }
 
+    /** What the ensemble holds; commands of version 0.1.0 do not tell it. */
+    Optional<PresentData> present() {
+        return new FieldReader(fields).object("present").map(PresentData::from);
+    }
+
+    /** As the user sees it: by the command's clock, and with what the leader knows. */
+    Catalog catalog(Archive archive) throws IOException {
+        Catalog catalog = archive.catalog(text("now").map(Instant::parse).orElseGet(Instant::now));
+        return present().map(catalog::knowing).orElse(catalog);
+    }
+
+    /** The moment that the user asked for. */
+    Replay replay(Catalog catalog, Dialogue dialogue) throws IOException {
+        Catalog chosen =
+                text("timeline").map(Integer::valueOf).map(catalog::only).orElse(catalog);
+        return Replay.to(moment(), catalog.archive(), chosen, dialogue::say);
+    }
+
     Archive archive(Dialogue dialogue) {
+        if (text("folder").isPresent()) {
+            return new Archive(new CarriedFolder(required("folder"), dialogue), keys());
+        }
+        return text("from")
+                .map(url ->
+                        Archive.at(BackupTarget.parse("--from", url), settings().s3(), keys()))
+                .orElseGet(this::ownArchive)
+                .withRepeatedReads(dialogue::say);
+    }
+
+    /** @throws InvalidSetting where the ensemble has none */
+    Archive ownArchive() {
+        BackupTarget target = settings()
+                .target()
+                .orElseThrow(() -> new InvalidSetting(
+                        "this ensemble has no backup; set backup.target, or name a backup with --from"));
+        return Archive.at(target, settings().s3(), keys());
+    }
+
+    private Keys keys() {
+        return new Keys(settings().keys(), texts("keys"));
+    }
+
+    private BackupSettings settings() {
         Map<String, String> variables = new TreeMap<>();
         if (fields.get("settings") instanceof Map<?, ?> given) {
             given.forEach((name, value) -> variables.put(name.toString(), value.toString()));
         }
-        BackupSettings settings = BackupSettings.read(variables);
-        Keys keys = new Keys(settings.keys(), texts("keys"));
-        if (text("folder").isPresent()) {
-            return new Archive(new CarriedFolder(required("folder"), dialogue), keys);
-        }
-        BackupTarget target = text("from")
-                .map(url -> BackupTarget.parse("--from", url))
-                .or(settings::target)
-                .orElseThrow(() -> new InvalidSetting(
-                        "this ensemble has no backup; set backup.target, or name a backup with --from"));
-        return Archive.at(target, settings.s3(), keys);
+        return BackupSettings.read(variables);
     }
 }

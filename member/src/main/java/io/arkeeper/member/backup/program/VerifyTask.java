@@ -2,12 +2,12 @@ package io.arkeeper.member.backup.program;
 
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ArchivedSnapshot;
-import io.arkeeper.core.backup.Catalog;
-import io.arkeeper.core.backup.Moment;
-import io.arkeeper.core.backup.Timeline;
+import io.arkeeper.core.backup.Outline;
+import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.Verification;
-import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.DamagedBackup;
 import io.arkeeper.member.backup.archive.Replay;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.Map;
 record VerifyTask(Archive archive, Dialogue dialogue) {
 
     Map<String, Object> run(ProgramRequest request) throws IOException {
-        Catalog catalog = archive.catalog();
+        Catalog catalog = request.catalog(archive);
         try {
             verifyNewest(catalog);
             note(request, true);
@@ -28,42 +28,44 @@ record VerifyTask(Archive archive, Dialogue dialogue) {
             throw e;
         }
         if (request.isTrue("all")) {
-            for (Timeline timeline : catalog.timelines()) {
+            for (Outline timeline : catalog.timelines()) {
                 verifyOlder(
                         timeline,
                         timeline.id().equals(catalog.timelines().getLast().id()));
             }
         }
-        return Map.of("target", archive.toString());
+        return new FieldWriter()
+                .put("target", archive.toString())
+                .putAll(UnsavedData.of(request, catalog, dialogue).fields())
+                .toMap();
     }
 
     private void verifyNewest(Catalog catalog) throws IOException {
-        Timeline newest = catalog.timelines().getLast();
+        Outline newest = catalog.timelines().getLast();
         if (newest.snapshots().isEmpty()) {
             throw new InvalidSetting(
                     "the newest timeline has no snapshot yet; run 'arkeeper backup now', or copy the whole folder again");
         }
-        verify(newest, newest.snapshots().getLast(), newest.newestZxid());
+        verify(newest, newest.snapshots().getLast(), head(newest));
     }
 
     /** Each snapshot is replayed up to where the next one can be used. */
-    private void verifyOlder(Timeline timeline, boolean isNewest) throws IOException {
+    private void verifyOlder(Outline timeline, boolean isNewest) throws IOException {
         List<ArchivedSnapshot> snapshots = timeline.snapshots();
         for (int i = 0; i < snapshots.size() - (isNewest ? 1 : 0); i++) {
             verify(
                     timeline,
                     snapshots.get(i),
-                    i + 1 < snapshots.size() ? snapshots.get(i + 1).end().zxid() : timeline.newestZxid());
+                    i + 1 < snapshots.size() ? snapshots.get(i + 1).end().zxid() : head(timeline));
         }
     }
 
-    private void verify(Timeline timeline, ArchivedSnapshot snapshot, long upTo) throws IOException {
-        long reach = timeline.range(snapshot).map(range -> range.to().zxid()).orElse(snapshot.start());
-        if (reach < Math.max(upTo, snapshot.end().zxid())) {
-            throw new DamagedBackup("transactions after %s are missing in %s"
-                    .formatted(Zxid.text(reach), timeline.id().name()));
-        }
-        dialogue.say(new Replay(archive, timeline, snapshot, new Moment.AtZxid(upTo)).sentence());
+    private long head(Outline timeline) throws IOException {
+        return archive.files(timeline.id()).head().map(Position::zxid).orElse(0L);
+    }
+
+    private void verify(Outline timeline, ArchivedSnapshot snapshot, long upTo) throws IOException {
+        dialogue.say(new Replay(archive, archive.files(timeline.id()).log(snapshot, upTo), snapshot, upTo).sentence());
     }
 
     private void note(ProgramRequest request, boolean passed) {

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.backup.ArchivedSnapshot;
-import io.arkeeper.core.backup.Catalog;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.Position;
-import io.arkeeper.core.backup.Timeline;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.backup.archive.TimelineFiles;
@@ -138,8 +137,7 @@ final class AnyMomentIT {
 
     @Test
     void fromSnapshotsWithManyWritesBetweenTwoZnodes() throws Exception {
-        Timeline timeline = catalog.timelines().getFirst();
-        TimelineFiles files = archive.files(timeline.id());
+        TimelineFiles files = archive.files(catalog.timelines().getFirst().id());
         List<TxnLogEntry> log = new ArrayList<>();
         try (var read = new FileTxnLog(root.resolve("zk-0/log/version-2").toFile()).read(0)) {
             do {
@@ -155,9 +153,9 @@ final class AnyMomentIT {
                     .orElseThrow();
             assertThat(restored(new Replay(
                             archive,
-                            timeline,
+                            files.log(snapshot, next.at().zxid()),
                             snapshot,
-                            new Moment.AtZxid(next.at().zxid()))))
+                            next.at().zxid())))
                     .as("seed %d, %s", SEED, snapshot)
                     .isEqualTo(next.tree());
         }
@@ -180,7 +178,7 @@ final class AnyMomentIT {
             apply(left, random.nextInt(30), tree);
             export.writeZnodes(content, content.size() + 1);
         }
-        files.addZnodes(start, 1, content);
+        files.addZnodes(start, 0, content);
         content.reset();
         export.writeAcls(content);
         ArchivedSnapshot snapshot = new ArchivedSnapshot(start, new Position(tree.lastProcessedZxid, Instant.now()), 1);

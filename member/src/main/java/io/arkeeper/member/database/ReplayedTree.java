@@ -48,7 +48,8 @@ public final class ReplayedTree {
      * @param sequence the number that its next sequential child gets
      */
     @SuppressWarnings("ArrayRecordComponent") // shared with the tree, and never compared
-    public record Znode(byte[] data, List<ACL> acl, CreateMode mode, long ttl, int sequence, Set<String> children) {}
+    public record Znode(
+            byte[] data, List<ACL> acl, CreateMode mode, long ttl, int sequence, long czxid, Set<String> children) {}
 
     /** @param snapshot the ACLs, then the znodes */
     public ReplayedTree(InputStream snapshot) throws IOException {
@@ -100,6 +101,7 @@ public final class ReplayedTree {
                     mode,
                     mode.isTTL() ? EphemeralType.TTL.getValue(owner) : -1,
                     node.stat.getCversion(),
+                    node.stat.getCzxid(),
                     node.getChildren());
         });
     }

@@ -122,6 +122,8 @@ public final class RestoreRequests implements AutoCloseable {
                 settings.backup().variables(),
                 "heapBytes",
                 ReplayMemory.available(),
+                "requestBytes",
+                settings.zooCfg().limits().requestBytes(),
                 "volume",
                 settings.data().toString(),
                 "ensembles",

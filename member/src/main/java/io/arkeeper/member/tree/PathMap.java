@@ -60,7 +60,7 @@ public final class PathMap<V> {
 
     /** Counts each path once that is there from the start of the call to its end. */
     public int countStartingWith(byte[] prefix) {
-        return segments.stream()
+        return segments.parallelStream()
                 .mapToInt(segment -> segment.countStartingWith(prefix))
                 .sum();
     }

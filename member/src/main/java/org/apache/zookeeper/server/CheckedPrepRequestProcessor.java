@@ -2,6 +2,8 @@ package org.apache.zookeeper.server;
 
 import io.arkeeper.member.connection.LabelledCounter;
 import io.arkeeper.member.connection.ReadableRequests;
+import java.io.IOException;
+import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -34,6 +36,13 @@ public final class CheckedPrepRequestProcessor extends PrepRequestProcessor {
         super(server, next);
         this.server = server;
         this.next = next;
+    }
+
+    @Override
+    protected void pRequest2Txn(int type, long zxid, Request request, Record record)
+            throws KeeperException, IOException, RequestProcessorException {
+        super.pRequest2Txn(type, zxid, request, record);
+        CounterAdvance.after(server, request);
     }
 
     @Override

@@ -155,6 +155,11 @@ public final class TestMember implements AutoCloseable {
 
     /** The same with a backup in a folder. */
     public static MemberSettings withBackup(MemberSettings settings, Path folder) {
+        return withBackup(settings, Map.of("ARKEEPER_BACKUP_TARGET", "file://" + folder));
+    }
+
+    /** The same with the backup's environment variables. */
+    public static MemberSettings withBackup(MemberSettings settings, Map<String, String> variables) {
         return new MemberSettings(
                 settings.identity(),
                 settings.topology(),
@@ -167,7 +172,7 @@ public final class TestMember implements AutoCloseable {
                 settings.tls(),
                 settings.auth(),
                 settings.grace(),
-                BackupSettings.read(Map.of("ARKEEPER_BACKUP_TARGET", "file://" + folder)));
+                BackupSettings.read(variables));
     }
 
     /** The same with TLS. */

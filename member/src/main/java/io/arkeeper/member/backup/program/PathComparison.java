@@ -1,15 +1,17 @@
 package io.arkeeper.member.backup.program;
 
 import io.arkeeper.member.database.ReplayedTree;
+import io.arkeeper.member.database.SequenceNumbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.ToIntFunction;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -18,39 +20,70 @@ import org.apache.zookeeper.data.Stat;
 /** Finds the changes that make a subtree of a running ensemble equal to a backup. Ephemeral nodes and their parents stay. */
 final class PathComparison {
 
-    private static final Pattern SEQUENTIAL = Pattern.compile(".*(\\d{10})");
+    private static final int MISSING = -1;
 
     private final ReplayedTree backup;
     private final ZooKeeper live;
+    private final boolean sameHistory;
     private final List<PathChange> changes = new ArrayList<>();
+    private final List<String> obstacles = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+    private final Map<String, Integer> counters = new LinkedHashMap<>(); // as they are now; parents before children
 
-    private PathComparison(ReplayedTree backup, ZooKeeper live) {
+    private PathComparison(ReplayedTree backup, ZooKeeper live, boolean sameHistory) {
         this.backup = backup;
         this.live = live;
+        this.sameHistory = sameHistory;
     }
 
-    /** @param path exists in the backup */
-    static List<PathChange> changes(ReplayedTree backup, ZooKeeper live, String path)
+    /**
+     * @param path exists in the backup
+     * @param sameHistory whether the ensemble has every transaction that the backup has after the moment
+     */
+    static PathComparison of(ReplayedTree backup, ZooKeeper live, String path, boolean sameHistory)
             throws KeeperException, InterruptedException {
-        PathComparison comparison = new PathComparison(backup, live);
+        PathComparison comparison = new PathComparison(backup, live, sameHistory);
         live.sync(path, (_, _, _) -> {}, null); // later requests of this session wait for it
-        comparison.compareParents(path);
-        comparison.compare(path);
-        return comparison.changes.stream()
-                .sorted(Comparator.comparing(PathChange::kind))
-                .toList();
+        if (comparison.compareParents(path)) {
+            comparison.compare(path);
+        }
+        return comparison;
     }
 
-    private void compareParents(String path) throws KeeperException, InterruptedException {
+    /** The znodes, also above the path, whose sequence counters have begun again or will. */
+    Set<String> withNewCounters() {
+        return counters.keySet();
+    }
+
+    /** @param later for each of {@link #withNewCounters}, the first number that it has not issued after the moment */
+    PathPlan plan(ToIntFunction<String> later) {
+        List<PathChange> all = new ArrayList<>(changes);
+        counters.forEach((path, now) -> {
+            int next = Math.max(firstUnused(path), later.applyAsInt(path));
+            if (next > now) {
+                all.add(new PathChange(now == MISSING ? PathChange.Kind.CREATE : PathChange.Kind.SEQUENCE, path, next));
+            }
+        });
+        all.sort(Comparator.comparing(PathChange::kind));
+        return new PathPlan(all, obstacles, remarks);
+    }
+
+    /** Whether the path can exist below them. */
+    private boolean compareParents(String path) throws KeeperException, InterruptedException {
         String parent = "/";
-        for (String name : path.substring(1).split("/")) {
+        for (String name : path.equals("/") ? new String[0] : path.substring(1).split("/")) {
             Stat stat = live.exists(parent, false);
             if (stat == null) {
-                changes.add(new PathChange(PathChange.Kind.CREATE, parent, 0));
+                counters.put(parent, MISSING);
+            } else if (stat.getEphemeralOwner() != 0) {
+                obstacles.add(ephemeral(parent, stat));
+                return false;
+            } else {
+                compareCounter(parent, stat);
             }
-            compareSequence(parent, Set.of(name), stat == null ? 1 : sequence(stat));
             parent = child(parent, name);
         }
+        return true;
     }
 
     /** Whether the znode exists after the changes. */
@@ -68,20 +101,37 @@ final class PathComparison {
             wanted.ifPresent(_ -> create(path));
             return wanted.isPresent();
         }
-        if (stat.getEphemeralOwner() != 0 || path.equals("/zookeeper")) {
+        if (stat.getEphemeralOwner() != 0) {
+            wanted.ifPresent(_ -> obstacles.add(ephemeral(path, stat)));
             return true;
         }
-        boolean stays = wanted.isPresent();
+        if (path.equals("/zookeeper")) {
+            return true;
+        }
+        wanted.ifPresent(_ -> compareCounter(path, stat));
+        boolean hasChildren = false;
         for (String name : present) {
-            stays |= compare(child(path, name));
+            hasChildren |= compare(child(path, name));
         }
         if (wanted.isPresent()) {
             addUnless(Arrays.equals(data, wanted.get().data()), PathChange.Kind.DATA, path, stat.getVersion());
             addUnless(acl.equals(wanted.get().acl()), PathChange.Kind.ACL, path, stat.getAversion());
-            createChildren(path, present, sequence(stat));
+            createChildren(path, present);
+        } else if (hasChildren) {
+            remarks.add(path + " is not in the backup, but stays because an ephemeral node is below it");
+        } else {
+            changes.add(new PathChange(PathChange.Kind.DELETE, path, stat.getVersion()));
+            if (firstUnused(counter(stat), present) > 0) {
+                remarks.add("the sequence counter of %s goes with it; if a client creates it again, it counts from 0"
+                        .formatted(path));
+            }
         }
-        addUnless(stays, PathChange.Kind.DELETE, path, stat.getVersion());
-        return stays;
+        return wanted.isPresent() || hasChildren;
+    }
+
+    private static String ephemeral(String path, Stat stat) {
+        return "cannot restore %s or anything below it: it is an ephemeral node now; delete it, or end its session 0x%x"
+                .formatted(path, stat.getEphemeralOwner());
     }
 
     private void addUnless(boolean needless, PathChange.Kind kind, String path, int number) {
@@ -91,33 +141,44 @@ final class PathComparison {
     }
 
     private void create(String path) {
-        changes.add(new PathChange(PathChange.Kind.CREATE, path, 0));
-        createChildren(path, Set.of(), 0);
+        counters.put(path, MISSING);
+        createChildren(path, Set.of());
     }
 
-    private void createChildren(String path, Set<String> present, int sequence) {
-        Set<String> wanted = backup.znode(path).orElseThrow().children();
-        List<String> missing =
-                wanted.stream().filter(name -> !present.contains(name)).sorted().toList();
-        missing.forEach(name -> create(child(path, name)));
-        compareSequence(path, wanted, sequence + missing.size());
+    private void createChildren(String path, Set<String> present) {
+        backup.znode(path).orElseThrow().children().stream()
+                .filter(name -> !present.contains(name))
+                .sorted()
+                .forEach(name -> create(child(path, name)));
     }
 
-    /** A parent that is created again counts from 0. Its new children would sort before the restored ones, then collide. */
-    private void compareSequence(String path, Set<String> children, int sequence) {
-        int issued = backup.znode(path).orElseThrow().sequence();
-        long highest = children.stream()
-                .map(SEQUENTIAL::matcher)
-                .filter(Matcher::matches)
-                .mapToLong(name -> Long.parseLong(name.group(1)))
-                .filter(number -> number < issued)
-                .max()
-                .orElse(-1);
-        addUnless(highest < sequence, PathChange.Kind.SEQUENCE, path, (int) highest + 1 - sequence);
+    /** A znode that has existed since the moment has counted all that it issued. */
+    private void compareCounter(String path, Stat stat) {
+        if (!sameHistory || stat.getCzxid() != backup.znode(path).orElseThrow().czxid()) {
+            counters.put(path, counter(stat));
+        }
+    }
+
+    private int firstUnused(String path) {
+        ReplayedTree.Znode znode = backup.znode(path).orElseThrow();
+        // The root has never counted its child /zookeeper.
+        return path.equals("/") ? znode.sequence() : firstUnused(znode.sequence(), znode.children());
+    }
+
+    /** Only if no child was ever deleted do the names show which numbers were issued. */
+    private static int firstUnused(int counter, Set<String> children) {
+        return children.size() != counter
+                ? Math.max(0, counter)
+                : children.stream()
+                        .mapToLong(SequenceNumbers::numberOf)
+                        .filter(number -> number < counter)
+                        .mapToInt(number -> (int) number + 1)
+                        .max()
+                        .orElse(0);
     }
 
     /** The counter counts creations; the cversion that clients see counts deletions too. */
-    private static int sequence(Stat stat) {
+    static int counter(Stat stat) {
         return (stat.getCversion() + stat.getNumChildren()) >>> 1;
     }
 

@@ -4,12 +4,16 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
+import io.arkeeper.member.backup.archive.LaterHistory;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.client.SuperuserShell;
+import io.arkeeper.member.database.SequenceNumbers;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
 /** {@code restore --path}: shows the differences, asks, and writes them as the superuser. */
@@ -33,24 +37,25 @@ record PathTask(Archive archive, Dialogue dialogue) {
                 request.required("pod"),
                 request.required("client"),
                 request.required("control"))) {
-            List<PathChange> changes = PathComparison.changes(replay.tree(), live, path);
+            PathRequests requests = new PathRequests(replay.tree(), Integer.parseInt(request.required("requestBytes")));
+            PathPlan plan = requests.withinLimit(
+                    plan(PathComparison.of(replay.tree(), live, path, continues(request, replay)), replay));
             boolean dryRun = request.isTrue("dryRun");
-            show(changes, dryRun ? changes.size() : SHOWN);
-            unsaved.requireAccepted(
-                    changes.stream()
-                            .filter(change ->
-                                    change.kind() == PathChange.Kind.DELETE || change.kind() == PathChange.Kind.DATA)
-                            .map(PathChange::path)
-                            .toList(),
-                    live);
-            if (!dryRun && !changes.isEmpty()) {
-                String consequence = "%s gets its state of %s.".formatted(path, replay.reached());
-                if (dialogue.ask(ProgramLine.Kind.CONFIRM, consequence).isEmpty()) {
-                    throw new InvalidSetting("not confirmed, nothing was changed");
-                }
-                write(new PathWriter(replay.tree(), live), changes);
+            for (List<?> lines : List.of(plan.changes(), plan.remarks(), plan.obstacles())) {
+                show(lines, dryRun ? lines.size() : SHOWN);
             }
-            return Map.of("changes", changes.size());
+            unsaved.requireAccepted(plan.replaced(), live);
+            boolean writes = !dryRun && !plan.changes().isEmpty();
+            if (writes) {
+                confirm("%s gets its state of %s%s."
+                        .formatted(
+                                path,
+                                replay.reached(),
+                                plan.obstacles().isEmpty() ? "" : ", except for what cannot be restored"));
+                write(new PathWriter(requests, live), plan.changes());
+            }
+            requireNoObstacle(plan, writes);
+            return Map.of("changes", plan.changes().size());
         } catch (KeeperException e) {
             throw new IOException(
                     "the ensemble cannot be read (%s), nothing was changed; run the command again"
@@ -59,18 +64,71 @@ record PathTask(Archive archive, Dialogue dialogue) {
         }
     }
 
+    /** Whether this ensemble has gone on from the moment, without a restore of all data or a recovery since. */
+    private boolean continues(ProgramRequest request, Replay replay) throws IOException {
+        return request.isOwnTarget()
+                && replay.timeline()
+                        .ensemble()
+                        .value()
+                        .equals(request.texts("ensembles").getLast())
+                && archive.timelines().getLast().equals(replay.timeline());
+    }
+
+    private PathPlan plan(PathComparison comparison, Replay replay) throws IOException {
+        SequenceNumbers later = new SequenceNumbers(comparison.withNewCounters());
+        if (!comparison.withNewCounters().isEmpty()) {
+            dialogue.say("looking for sequence numbers that were issued after that moment");
+            new LaterHistory(archive, later, LaterHistory.MOST_FILES, dialogue::say)
+                    .readAfter(replay.timeline(), replay.reached().zxid())
+                    .ifPresent(why -> dialogue.say(
+                            "Warning: %s. A sequence number that only those transactions show may be issued again."
+                                    .formatted(why)));
+        }
+        return comparison.plan(later::firstUnused);
+    }
+
+    private void confirm(String consequence) throws IOException {
+        if (dialogue.ask(ProgramLine.Kind.CONFIRM, consequence).isEmpty()) {
+            throw new InvalidSetting("not confirmed, nothing was changed");
+        }
+    }
+
     private void write(PathWriter writer, List<PathChange> changes) throws IOException, InterruptedException {
-        Map<PathChange, KeeperException.Code> refused = writer.write(changes);
+        Map<PathChange, Code> refused = writer.write(changes);
         if (!refused.isEmpty()) {
             show(
                     refused.entrySet().stream()
                             .map(each -> "cannot %s: %s".formatted(each.getKey(), each.getValue()))
                             .toList(),
                     SHOWN);
-            throw new IOException(
-                    ("%d of %d changes were not made; a znode that a client changed meanwhile keeps that change."
-                                    + " Run the command again to see what still differs")
-                            .formatted(refused.size(), changes.size()));
+            throw new IOException("%d of %d changes were not made; %s. Run the command again to see what still differs"
+                    .formatted(refused.size(), changes.size(), cause(refused.values())));
+        }
+    }
+
+    private static String cause(Collection<Code> codes) {
+        if (codes.contains(Code.CONNECTIONLOSS) || codes.contains(Code.SESSIONEXPIRED)) {
+            return "the connection to the member was lost, so some of them may have been made";
+        }
+        if (codes.contains(PathWriter.COUNTER_BEHIND)) {
+            return "the leader's version cannot advance a sequence counter so far, and numbers are issued again until then:"
+                    + " finish the upgrade";
+        }
+        return codes.contains(Code.QUOTAEXCEEDED)
+                ? "a quota is used up: raise it"
+                : "a znode that a client changed meanwhile keeps that change";
+    }
+
+    private static void requireNoObstacle(PathPlan plan, boolean written) throws IOException {
+        List<String> obstacles = plan.obstacles();
+        if (!obstacles.isEmpty()) {
+            throw new IOException("%s%s, then run the command again. %s"
+                    .formatted(
+                            obstacles.getFirst(),
+                            obstacles.size() == 1
+                                    ? ""
+                                    : " (and see the %d others above)".formatted(obstacles.size() - 1),
+                            written ? "The rest is restored" : "Nothing was changed"));
         }
     }
 

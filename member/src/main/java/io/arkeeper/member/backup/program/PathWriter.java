@@ -1,83 +1,114 @@
 package io.arkeeper.member.backup.program;
 
-import io.arkeeper.member.database.ReplayedTree;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
-import org.apache.zookeeper.CreateMode;
+import java.util.function.IntConsumer;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
 
-/** Sends changes in their order, several at a time. */
+/** Sends changes in their order, several at a time, and checks the sequence counters afterwards. */
 final class PathWriter {
 
-    private static final int IN_FLIGHT = 32;
-    private static final int NUMBERS_AT_ONCE = 200;
+    /** The outcome for a counter that the leader cannot advance in one step, and that is too far behind for many. */
+    static final Code COUNTER_BEHIND = Code.UNIMPLEMENTED;
 
-    private final ReplayedTree backup;
+    private static final int IN_FLIGHT = 32;
+    private static final int LARGE_BYTES = 128 << 10; // limits.largeRequestBytes may have room for only one above it
+    private static final int NUMBERS_AT_ONCE = 200;
+    private static final int MOST_NUMBERS = 100_000; // about 20 MB of log
+
+    private final PathRequests requests;
     private final ZooKeeper live;
     private final Semaphore free = new Semaphore(IN_FLIGHT);
-    private final Map<PathChange, KeeperException.Code> refused = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Map<PathChange, Code> refused = Collections.synchronizedMap(new LinkedHashMap<>());
 
-    PathWriter(ReplayedTree backup, ZooKeeper live) {
-        this.backup = backup;
+    PathWriter(PathRequests requests, ZooKeeper live) {
+        this.requests = requests;
         this.live = live;
     }
 
-    /** Returns the changes that ZooKeeper refused. */
-    Map<PathChange, KeeperException.Code> write(List<PathChange> changes) throws InterruptedException {
+    /** Returns the changes that were not made. */
+    Map<PathChange, Code> write(List<PathChange> changes) throws InterruptedException {
+        Set<String> ofOthers = new HashSet<>();
         for (PathChange change : changes) {
-            String path = change.path();
-            switch (change.kind()) {
-                case DELETE -> send(change, List.of(Op.delete(path, change.number())));
-                case CREATE -> send(change, List.of(create(path, wanted(path))));
-                case DATA -> send(change, List.of(Op.setData(path, wanted(path).data(), change.number())));
-                case ACL -> {
-                    free.acquire();
-                    live.setACL(path, wanted(path).acl(), change.number(), (code, _, _, _) -> done(change, code), null);
+            if (change.kind() == PathChange.Kind.DATA && ofOthers.contains(change.path())) {
+                refused.put(change, Code.NODEEXISTS);
+                continue;
+            }
+            send(change);
+            if (change.kind() == PathChange.Kind.CREATE_EMPTY) {
+                awaitAnswers(); // a znode that a client has created meanwhile has version 0 too
+                if (refused.containsKey(change)) {
+                    ofOthers.add(change.path());
                 }
-                case SEQUENCE -> advance(change);
             }
         }
-        free.acquire(IN_FLIGHT);
+        awaitAnswers();
+        for (PathChange change : changes) {
+            if (change.kind().setsCounter() && change.number() > 0 && !refused.containsKey(change)) {
+                checkCounter(change);
+            }
+        }
         return refused;
     }
 
-    private ReplayedTree.Znode wanted(String path) {
-        return backup.znode(path).orElseThrow();
-    }
-
-    private static Op create(String path, ReplayedTree.Znode znode) {
-        return Op.create(path, znode.data(), znode.acl(), znode.mode(), znode.ttl());
-    }
-
-    /** Only the creation of a child advances the counter. The same transaction deletes it. */
-    private void advance(PathChange change) throws InterruptedException {
-        String child = PathComparison.child(change.path(), "arkeeper-restore");
-        List<Op> one = List.of(
-                Op.create(child, null, wanted(change.path()).acl(), CreateMode.PERSISTENT), Op.delete(child, -1));
-        for (int left = change.number(); left > 0 && !refused.containsKey(change); left -= NUMBERS_AT_ONCE) {
-            send(
-                    change,
-                    Collections.nCopies(Math.min(left, NUMBERS_AT_ONCE), one).stream()
-                            .flatMap(List::stream)
-                            .toList());
+    private void send(PathChange change) throws InterruptedException {
+        int places = requests.bytes(change) > LARGE_BYTES ? IN_FLIGHT : 1;
+        free.acquire(places);
+        IntConsumer done = code -> {
+            if (code != Code.OK.intValue()) {
+                refused.put(change, Code.get(code));
+            }
+            free.release(places);
+        };
+        String path = change.path();
+        int version = change.number();
+        switch (change.kind()) {
+            case DELETE -> live.delete(path, version, (code, _, _) -> done.accept(code), null);
+            case DATA ->
+                live.setData(path, requests.wanted(path).data(), version, (code, _, _, _) -> done.accept(code), null);
+            case ACL ->
+                live.setACL(path, requests.wanted(path).acl(), version, (code, _, _, _) -> done.accept(code), null);
+            case SEQUENCE, CREATE, CREATE_EMPTY ->
+                live.multi(requests.operations(change), (code, _, _, _) -> done.accept(code), null);
         }
     }
 
-    private void send(PathChange change, List<Op> operations) throws InterruptedException {
-        free.acquire();
-        live.multi(operations, (code, _, _, _) -> done(change, code), null);
+    private void awaitAnswers() throws InterruptedException {
+        free.acquire(IN_FLIGHT);
+        free.release(IN_FLIGHT);
     }
 
-    private void done(PathChange change, int code) {
-        if (code != KeeperException.Code.OK.intValue()) {
-            refused.put(change, KeeperException.Code.get(code));
+    /** A leader of version 0.1.0 advances a counter by one for each creation. */
+    private void checkCounter(PathChange change) throws InterruptedException {
+        try {
+            Stat stat = live.exists(change.path(), false);
+            int missing = stat == null ? 0 : change.number() - PathComparison.counter(stat);
+            if (missing > MOST_NUMBERS) {
+                refused.put(change, COUNTER_BEHIND);
+            } else if (missing > 0) {
+                count(PathRequests.advance(change), missing);
+            }
+        } catch (KeeperException e) {
+            refused.put(change, e.code());
         }
-        free.release();
+    }
+
+    private void count(List<Op> one, int times) throws KeeperException, InterruptedException {
+        int atOnce = Math.min(NUMBERS_AT_ONCE, requests.limit() / PathRequests.bytes(new MultiOperationRecord(one)));
+        for (int left = times; left > 0; left -= atOnce) {
+            live.multi(Collections.nCopies(Math.min(left, atOnce), one).stream()
+                    .flatMap(List::stream)
+                    .toList());
+        }
     }
 }

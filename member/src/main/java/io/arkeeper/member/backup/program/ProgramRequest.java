@@ -74,15 +74,19 @@ record ProgramRequest(Map<String, Object> fields) {
         return Replay.to(moment(), catalog.archive(), chosen, dialogue::say);
     }
 
-    Archive archive(Dialogue dialogue) {
+    Archive archive(Dialogue dialogue) throws IOException {
         if (text("folder").isPresent()) {
             return new Archive(new CarriedFolder(required("folder"), dialogue), keys());
         }
-        return text("from")
-                .map(url ->
-                        Archive.at(BackupTarget.parse("--from", url), settings().s3(), keys()))
-                .orElseGet(this::ownArchive)
-                .withRepeatedReads(dialogue::say);
+        if (text("from").isEmpty()) {
+            return ownArchive().withRepeatedReads(dialogue::say);
+        }
+        BackupTarget named = BackupTarget.parse("--from", required("from"));
+        Archive archive = Archive.at(named, settings().s3(), keys()).withRepeatedReads(dialogue::say);
+        Optional<BackupTarget> above = named.aboveFormatFolder();
+        return above.isPresent() && archive.timelines().isEmpty() // a target may itself be called v1
+                ? Archive.at(above.get(), settings().s3(), keys()).withRepeatedReads(dialogue::say)
+                : archive;
     }
 
     /** @throws InvalidSetting where the ensemble has none */

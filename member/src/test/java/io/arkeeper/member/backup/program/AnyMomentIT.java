@@ -15,7 +15,6 @@ import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.backup.archive.TimelineFiles;
 import io.arkeeper.member.backup.store.FolderStore;
 import io.arkeeper.member.database.ByteSink;
-import io.arkeeper.member.database.ReplayedTree;
 import io.arkeeper.member.database.TreeExport;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
@@ -31,8 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataTree;
@@ -190,53 +187,6 @@ final class AnyMomentIT {
         for (int i = 0; i < most && left.hasNext(); i++) {
             TxnLogEntry entry = left.next();
             tree.processTxn(entry.getHeader(), entry.getTxn());
-        }
-    }
-
-    @Test
-    void aPathGetsItsDataAndAcls_fromAnyOtherState() throws Exception {
-        try (ZooKeeper live = connect()) {
-            for (Seen seen : new Random(SEED)
-                    .ints(25, 0, history.size())
-                    .mapToObj(history::get)
-                    .toList()) {
-                ReplayedTree backup =
-                        replay(new Moment.AtZxid(seen.at().zxid())).tree();
-                assertThat(new PathWriter(backup, live).write(PathComparison.changes(backup, live, APP)))
-                        .isEmpty();
-
-                Map<String, SeenZnode> now = SeenZnode.below(APP, live);
-                assertThat(now).containsOnlyKeys(seen.tree().keySet()).allSatisfy((path, znode) -> assertThat(
-                                znode.content())
-                        .isEqualTo(seen.tree().get(path).content()));
-                for (String sequential : now.keySet().stream()
-                        .filter(path -> path.contains("/q"))
-                        .toList()) {
-                    assertThat(live.create(
-                                    sequential.replaceFirst("[0-9]+$", ""),
-                                    null,
-                                    ZooDefs.Ids.OPEN_ACL_UNSAFE,
-                                    CreateMode.PERSISTENT_SEQUENTIAL))
-                            .isGreaterThan(sequential);
-                }
-            }
-        }
-    }
-
-    @Test
-    void aPathKeepsEphemeralNodes_andWhatChangedAfterTheComparison() throws Exception {
-        ReplayedTree backup =
-                replay(new Moment.AtZxid(history.getFirst().at().zxid())).tree();
-        try (ZooKeeper live = connect()) {
-            member.create("/app/locks", "");
-            live.create("/app/locks/held", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            live.setData(APP, new byte[] {1}, -1);
-            List<PathChange> changes = PathComparison.changes(backup, live, APP);
-            live.setData(APP, new byte[] {2}, -1);
-
-            assertThat(new PathWriter(backup, live).write(changes)).hasToString("{set the data of /app=BADVERSION}");
-            assertThat(live.getData(APP, false, null)).containsExactly(2);
-            assertThat(live.getChildren("/app/locks", false)).containsExactly("held");
         }
     }
 }

@@ -34,6 +34,8 @@ public enum Cause {
     RESTORING("restoring"),
     /** A transaction log or snapshot is damaged. */
     DATABASE_UNREADABLE("database-unreadable"),
+    /** The log has a transaction that ZooKeeper cannot apply. */
+    TRANSACTION_FAILED("transaction-failed"),
     /** The server in this process has not answered for some seconds. */
     NOT_RESPONDING("not-responding"),
     /** It shuts down. */

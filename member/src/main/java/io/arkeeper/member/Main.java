@@ -4,6 +4,7 @@ import io.arkeeper.core.InvalidSettings;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.SettingsReader;
+import io.arkeeper.member.database.NotApplied;
 import io.arkeeper.member.http.HttpLimits;
 import io.arkeeper.member.http.MemberHttp;
 import io.arkeeper.member.kubernetes.ApiServer;
@@ -123,7 +124,7 @@ public final class Main {
                 throw e;
             }
             fail(e);
-            member.keepRunningAfter(e.getMessage());
+            member.keepRunningAfter(e);
             member.awaitStop();
         }
     }
@@ -143,6 +144,9 @@ public final class Main {
         if (failure.code() == MemberExit.UNEXPECTED) {
             LOG.error(failure.getMessage(), failure);
         } else {
+            if (failure.getCause() instanceof NotApplied failed) {
+                LOG.error("ZooKeeper failed; please report it with this stack trace", failed);
+            }
             LOG.error(failure.getMessage());
         }
         code.set(failure.code());

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param proposal the ID that a member with an empty volume proposes for a new ensemble
  * @param backup empty unless it leads and has a {@code backup.target}
  * @param tls empty if it has no certificate
+ * @param applyFailure why it does not start; or, if it is not {@code BROKEN}, why its run before has ended
  */
 public record MemberReport(
         String name,
@@ -55,7 +56,8 @@ public record MemberReport(
         Optional<BackupReport> backup,
         Optional<TlsReport> tls,
         AuthReport auth,
-        Optional<AdoptionReport> adoption) {
+        Optional<AdoptionReport> adoption,
+        Optional<ApplyFailure> applyFailure) {
 
     public static final String PATH = "/api/v1/member";
 
@@ -92,7 +94,8 @@ public record MemberReport(
                 fields.object("backup").map(BackupReport::from),
                 fields.object("tls").map(TlsReport::from),
                 AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)),
-                fields.object("adoption").map(AdoptionReport::from));
+                fields.object("adoption").map(AdoptionReport::from),
+                fields.object("applyFailure").map(ApplyFailure::from));
     }
 
     public Map<String, Object> toMap() {
@@ -132,6 +135,7 @@ public record MemberReport(
                 .putIfKnown("tls", tls.map(TlsReport::toMap))
                 .put("auth", auth.toMap())
                 .putIfKnown("adoption", adoption.map(AdoptionReport::toMap))
+                .putIfKnown("applyFailure", applyFailure.map(ApplyFailure::toMap))
                 .toMap();
     }
 

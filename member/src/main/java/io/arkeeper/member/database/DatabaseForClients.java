@@ -16,7 +16,7 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
  * addresses that all clients reach: with TLS the port is another one, and outside the cluster so is the name. Curator
  * ignores server lines without a client address. What the members store and send each other is unchanged.
  */
-public final class DatabaseForClients extends DigestCheckedDatabase {
+public class DatabaseForClients extends DigestCheckedDatabase {
 
     public DatabaseForClients(FileTxnSnapLog files) {
         super(files);

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.Request;
-import org.apache.zookeeper.server.persistence.CustomFileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.persistence.Util;
 
@@ -19,7 +18,7 @@ import org.apache.zookeeper.server.persistence.Util;
  * damages the middle of the log, and the member does not start any more. Here nothing follows a failed write, so it
  * leaves only a last record that is cut short, which every start tolerates.
  */
-public final class GuardedDatabase extends CustomFileTxnSnapLog {
+public final class GuardedDatabase extends CheckedReplay {
 
     private final Consumer<IOException> failed;
     private volatile IOException failure;
@@ -27,7 +26,7 @@ public final class GuardedDatabase extends CustomFileTxnSnapLog {
 
     /** @param failed is told the first failure, from the thread that wrote; it must not wait for that thread */
     public GuardedDatabase(File logs, File snapshots, Consumer<IOException> failed) throws IOException {
-        super(logs, snapshots, CheckedSnapshots::new);
+        super(logs, snapshots);
         this.failed = failed;
     }
 

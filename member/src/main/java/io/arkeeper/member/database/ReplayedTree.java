@@ -2,6 +2,7 @@ package io.arkeeper.member.database;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.database.Zxid;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -61,7 +62,14 @@ public final class ReplayedTree {
     /** Applies the record that was read last. */
     public Digest apply(LogRecords record) throws IOException {
         TxnLogEntry entry = SerializeUtils.deserializeTxn(record.transaction());
-        tree.processTxn(entry.getHeader(), entry.getTxn());
+        try {
+            tree.processTxn(entry.getHeader(), entry.getTxn());
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new IOException(
+                    "transaction %s cannot be applied (%s)"
+                            .formatted(Zxid.text(entry.getHeader().getZxid()), e),
+                    e);
+        }
         if (entry.getDigest() == null || entry.getDigest().getVersion() != DIGEST_VERSION) {
             return Digest.ABSENT;
         }

@@ -82,7 +82,8 @@ final class MemberReporter {
                 member.archiver().flatMap(Archiver::state),
                 member.tls().map(MemberReporter::tls),
                 auth(member.auth()),
-                member.adoption().map(MemberAdoption::report));
+                member.adoption().map(MemberAdoption::report),
+                member.applyFailure());
     }
 
     private VolumeReport volume(MemberStatus status) {

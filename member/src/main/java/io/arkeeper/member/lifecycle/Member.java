@@ -1,9 +1,11 @@
 package io.arkeeper.member.lifecycle;
 
+import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Obstacle;
 import io.arkeeper.core.Seat;
 import io.arkeeper.core.SeatDifferences;
 import io.arkeeper.core.Topology;
@@ -15,6 +17,7 @@ import io.arkeeper.core.disk.Ownership;
 import io.arkeeper.core.forming.Forming;
 import io.arkeeper.core.membership.MembershipStep.Change;
 import io.arkeeper.core.membership.Scale;
+import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.DiskUsage;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.QuorumSecurity;
@@ -24,6 +27,7 @@ import io.arkeeper.member.chroot.ChrootLoop;
 import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.connection.ProcessContext;
+import io.arkeeper.member.database.NotApplied;
 import io.arkeeper.member.disk.DiskFailures;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.log.Logging;
@@ -95,6 +99,7 @@ public final class Member {
     private final AdoptionStart adoption;
     private final Consumer<Change> events;
     private final RandomGenerator random;
+    private final ApplyFailures applyFailures;
     private final CurrentStatus status = new CurrentStatus();
     private final StopRequest stop = new StopRequest();
     private final AtomicBoolean leaving = new AtomicBoolean();
@@ -124,6 +129,7 @@ public final class Member {
         this.ports = new BindAddresses(settings);
         this.topology = new WantedTopology(settings);
         this.metrics = metrics;
+        this.applyFailures = new ApplyFailures(metrics);
         this.tls = MemberTls.open(settings, InstantSource.system());
         this.auth = MemberAuth.open(settings.auth());
         this.superusers =
@@ -228,6 +234,7 @@ public final class Member {
     }
 
     private void serve(MemberDisk own) {
+        applyFailures.open(own.paths().snapshots());
         InetSocketAddress clients = ports.clients();
         EmbeddedServer embedded = new EmbeddedServer(
                 own.paths().zooCfg(),
@@ -241,7 +248,8 @@ public final class Member {
                         auth.logins(),
                         superusers,
                         settings.zooCfg().limits()),
-                adoption.current());
+                adoption.current(),
+                applyFailures::whileRunning);
         server = Optional.of(embedded);
         if (stop.isGiven()) {
             return;
@@ -350,8 +358,13 @@ public final class Member {
     }
 
     /** Keeps running after {@link #run()} has failed, so that people can examine it and {@link Repair} can fix it. */
-    public void keepRunningAfter(String why) {
-        status.enter(MemberState.BROKEN, why);
+    public void keepRunningAfter(MemberFailure failure) {
+        Cause cause = Cause.DATABASE_UNREADABLE;
+        if (failure.getCause() instanceof NotApplied failed) {
+            applyFailures.atStart(failed);
+            cause = Cause.TRANSACTION_FAILED;
+        }
+        status.enter(MemberState.BROKEN, new Obstacle(cause, failure.getMessage()));
         status.update(now -> now.holding(DiskContent.DAMAGED));
     }
 
@@ -404,6 +417,11 @@ public final class Member {
         return adoption.current();
     }
 
+    /** See {@link io.arkeeper.core.report.MemberReport#applyFailure()}. */
+    public Optional<ApplyFailure> applyFailure() {
+        return applyFailures.last();
+    }
+
     /** How clients and members authenticate. */
     public MemberAuth auth() {
         return auth;
@@ -439,6 +457,9 @@ public final class Member {
      * it. If that takes too long, it stops all the same.
      */
     public void stop() {
+        if (isServing()) {
+            applyFailures.forget();
+        }
         if (leaving.compareAndSet(false, true) && adoption.activity().isEmpty()) {
             seatRelease.leave(() -> server.flatMap(EmbeddedServer::view));
         }

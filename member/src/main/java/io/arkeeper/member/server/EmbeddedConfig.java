@@ -2,7 +2,9 @@ package io.arkeeper.member.server;
 
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.metrics.PrometheusMetrics;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Properties;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.TlsConnections;
@@ -25,6 +27,7 @@ final class EmbeddedConfig extends QuorumPeerConfig {
 
     private final InetSocketAddress clients;
     private final Metrics metrics;
+    private Duration purgePeriod = Duration.ZERO;
     private String plaintext = PlaintextConnections.class.getName();
 
     EmbeddedConfig(InetSocketAddress clients, Metrics metrics) {
@@ -38,6 +41,17 @@ final class EmbeddedConfig extends QuorumPeerConfig {
         System.clearProperty(CONNECTIONS);
         super.parse(path);
         plaintext = System.getProperty(CONNECTIONS, PlaintextConnections.class.getName());
+    }
+
+    @Override
+    public void parseProperties(Properties keys) throws IOException, ConfigException {
+        super.parseProperties(keys);
+        purgePeriod = Duration.ofHours(Long.parseLong(keys.getProperty("autopurge.purgeInterval", "0")));
+    }
+
+    /** Zero for never. ZooKeeper's own purge counts milliseconds in an int, which overflows above 596 hours. */
+    Duration purgePeriod() {
+        return purgePeriod;
     }
 
     @Override

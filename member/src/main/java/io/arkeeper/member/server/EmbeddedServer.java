@@ -6,14 +6,20 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.report.ApplyFailure;
+import io.arkeeper.member.Loop;
 import io.arkeeper.member.MemberFailure;
 import io.arkeeper.member.admission.ForeignEnsembles;
 import io.arkeeper.member.admission.QuorumSecurity;
 import io.arkeeper.member.adopt.MemberAdoption;
+import io.arkeeper.member.connection.ClientAnswerMemory;
 import io.arkeeper.member.connection.ProcessContext;
 import io.arkeeper.member.database.DatabaseFiles;
+import io.arkeeper.member.database.NotApplied;
+import io.arkeeper.member.database.ServerFailures;
 import io.arkeeper.member.metrics.Metrics;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,9 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javax.security.sasl.SaslException;
-import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.PurgeTxnLog;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
@@ -61,6 +67,7 @@ public final class EmbeddedServer {
     private final QuorumSecurity security;
     private final ProcessContext context;
     private final Optional<MemberAdoption> adoption;
+    private final Consumer<NotApplied> applyFailed;
     private final Main main = new Main();
     private volatile GuardedPeer peer;
     private volatile boolean stopped;
@@ -76,6 +83,7 @@ public final class EmbeddedServer {
      * @param security how it connects to the other members
      * @param context of this process, once the server runs
      * @param adoption present if it takes over an old ensemble, or has done so
+     * @param applyFailed is told if the running server fails to apply a transaction, and must end the process
      */
     public EmbeddedServer(
             Path zooCfg,
@@ -85,7 +93,8 @@ public final class EmbeddedServer {
             ForeignEnsembles foreign,
             QuorumSecurity security,
             ProcessContext context,
-            Optional<MemberAdoption> adoption) {
+            Optional<MemberAdoption> adoption,
+            Consumer<NotApplied> applyFailed) {
         this.zooCfg = zooCfg;
         this.clients = clients;
         this.bindAddress = bindAddress;
@@ -94,6 +103,7 @@ public final class EmbeddedServer {
         this.security = security;
         this.context = context;
         this.adoption = adoption;
+        this.applyFailed = applyFailed;
     }
 
     /** Closes the plaintext connections with other members, now that TLS is required. */
@@ -123,12 +133,9 @@ public final class EmbeddedServer {
                     e);
         }
         ProviderRegistry.initialize(); // with those of this file, whatever was asked for in this process before
-        DatadirCleanupManager purge = new DatadirCleanupManager(
-                config.getDataDir(),
-                config.getDataLogDir(),
-                config.getSnapRetainCount(),
-                config.getPurgeIntervalInMs());
-        if (purges) {
+        ClientAnswerMemory.limitMultiRead();
+        Loop purge = new Loop("purge", config.purgePeriod(), () -> purge(config));
+        if (purges && config.purgePeriod().isPositive()) {
             purge.start();
         }
         try {
@@ -141,6 +148,9 @@ public final class EmbeddedServer {
                     e);
         } catch (IOException | AdminServerException e) {
             throw new MemberFailure(MemberExit.UNEXPECTED, "the server could not start (%s)".formatted(e), e);
+        } catch (NotApplied e) {
+            peer.clearDatabase(); // the process stays
+            throw notApplied(e);
         } catch (RuntimeException e) {
             boolean loading = peer != null && !peer.isAlive();
             boolean unreadable = e.getCause() instanceof IOException
@@ -149,13 +159,32 @@ public final class EmbeddedServer {
                                     .isPresent()); // ZooKeeper reports some damage as an unexpected error
             throw unreadable ? unreadable(config, e) : e;
         } finally {
-            if (purges) {
-                purge.shutdown();
-            }
+            purge.close();
             if (peer != null) {
                 peer.shutdown(); // where the start failed, its ports are bound already
             }
         }
+    }
+
+    private static void purge(EmbeddedConfig config) {
+        try {
+            purge(config.getDataLogDir().toPath(), config.getDataDir().toPath(), config.getSnapRetainCount());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static MemberFailure notApplied(NotApplied failed) {
+        ApplyFailure failure = failed.failure();
+        return new MemberFailure(
+                MemberExit.DATABASE_UNREADABLE,
+                ("%s of its log cannot be applied (%s); nothing was changed. If the other members serve, run"
+                                + " 'arkeeper member resync'. If none does, run 'arkeeper recover --skip-transaction %s'")
+                        .formatted(
+                                failure.transactions(),
+                                failure.error(),
+                                Zxid.text(failure.zxids().getFirst())),
+                failed);
     }
 
     private static DatabaseFiles files(EmbeddedConfig config) {
@@ -212,12 +241,6 @@ public final class EmbeddedServer {
         return writeFailure;
     }
 
-    /** Called by a thread that the shutdown waits for. */
-    private void writeFailed(IOException failure) {
-        writeFailure = Optional.of(failure);
-        Thread.ofPlatform().daemon().name("end-after-failed-write").start(this::shutdown);
-    }
-
     /** Deletes the snapshots and logs that are no longer retained, as the server does while it runs. */
     public static void purge(Path logDir, Path dataDir, int retain) throws IOException {
         PurgeTxnLog.purge(logDir.toFile(), dataDir.toFile(), retain);
@@ -255,6 +278,7 @@ public final class EmbeddedServer {
     }
 
     private static ServerView view(GuardedPeer peer) {
+        peer.checkApplyThread();
         ZooKeeperServer server = peer.getActiveServer();
         boolean serving = server != null && server.isRunning() && !(server instanceof ReadOnlyZooKeeperServer);
         return new ServerView(
@@ -364,6 +388,24 @@ public final class EmbeddedServer {
         return EnsembleConfig.parse(verifier.getVersion(), verifier.toString());
     }
 
+    private final class Failures implements ServerFailures {
+
+        /** Called by a thread that the shutdown waits for. */
+        @Override
+        public void writeFailed(IOException failure) {
+            writeFailure = Optional.of(failure);
+            Thread.ofPlatform().daemon().name("end-after-failed-write").start(EmbeddedServer.this::shutdown);
+        }
+
+        /** Before the peer's thread starts, {@link #run()} ends with the failure. */
+        @Override
+        public void applyFailed(NotApplied failure) {
+            if (peer.getState() != Thread.State.NEW && writeFailure.isEmpty()) {
+                applyFailed.accept(failure);
+            }
+        }
+    }
+
     private final class Main extends QuorumPeerMain {
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
@@ -375,14 +417,9 @@ public final class EmbeddedServer {
                             foreign,
                             security,
                             context.blockedMembers(),
-                            EmbeddedServer.this::writeFailed)
+                            new Failures())
                     : new GuardedPeer(
-                            bindAddress,
-                            () -> stopped,
-                            foreign,
-                            security,
-                            context.blockedMembers(),
-                            EmbeddedServer.this::writeFailed);
+                            bindAddress, () -> stopped, foreign, security, context.blockedMembers(), new Failures());
             return peer;
         }
     }

@@ -2,11 +2,13 @@ package io.arkeeper.member.server;
 
 import io.arkeeper.member.admission.PartialRequestBudget;
 import io.arkeeper.member.connection.BlockedClients;
+import io.arkeeper.member.connection.ClientAnswerMemory;
 import io.arkeeper.member.connection.ClientLogin;
 import io.arkeeper.member.connection.ClientRequestMemory;
 import io.arkeeper.member.connection.ClosedConnections;
 import io.arkeeper.member.connection.DelayableConnections;
 import io.arkeeper.member.connection.FailedLogins;
+import io.arkeeper.member.connection.UnreadAnswerBudget;
 import io.arkeeper.member.superuser.SuperuserSession;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,7 +38,8 @@ import org.apache.zookeeper.server.ZooKeeperServer;
  *
  * <ul>
  *   <li>counts closed connections by reason, and failed logins;
- *   <li>{@linkplain ClientRequestMemory limits} the memory for requests that have not arrived completely;
+ *   <li>{@linkplain ClientRequestMemory limits} the memory for requests that have not arrived completely,
+ *       and {@linkplain ClientAnswerMemory for answers};
  *   <li>can {@linkplain BlockedClients block} addresses that send malformed messages;
  *   <li>reports what the connections of the superuser are used for.
  * </ul>
@@ -50,6 +53,7 @@ public final class PlaintextConnections extends NIOServerCnxnFactory implements 
     private final CounterSet ended = ClosedConnections.counter();
     private final FailedLogins failedLogins = new FailedLogins();
     private final ClientRequestMemory held = new ClientRequestMemory();
+    private final ClientAnswerMemory unread = new ClientAnswerMemory();
     private final BlockedClients blocked = new BlockedClients();
     private volatile long delayUntil = System.nanoTime();
 
@@ -119,11 +123,32 @@ public final class PlaintextConnections extends NIOServerCnxnFactory implements 
     private final class CountedConnection extends PlaintextConnection implements AuditedConnection {
 
         private final PartialRequestBudget.Share share;
+        private final UnreadAnswerBudget.Share answers;
         private volatile Optional<SuperuserSession> superuser = Optional.empty();
 
         CountedConnection(SocketChannel socket, SelectionKey key, SelectorThread selector) throws IOException {
             super(zkServer, socket, key, PlaintextConnections.this, selector);
             share = held.of(from().getAddress(), () -> close(DisconnectReason.CONNECTION_CLOSE_FORCED));
+            answers = unread.of(from().getAddress(), () -> close(DisconnectReason.CONNECTION_CLOSE_FORCED));
+        }
+
+        @Override
+        public void sendBuffer(ByteBuffer... parts) {
+            if (answers.queues(parts)) {
+                super.sendBuffer(parts);
+            }
+        }
+
+        @Override
+        protected void packetSent() {
+            super.packetSent();
+            answers.sent();
+        }
+
+        @Override
+        public void close(DisconnectReason reason) {
+            super.close(reason);
+            dropAnswers();
         }
 
         @Override
@@ -161,6 +186,7 @@ public final class PlaintextConnections extends NIOServerCnxnFactory implements 
          */
         void end() {
             share.end();
+            answers.end();
             incomingBuffer = ByteBuffer.allocate(1); // one that is never full
             superuser.ifPresent(SuperuserSession::ended);
         }

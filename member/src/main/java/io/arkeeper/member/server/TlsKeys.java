@@ -21,7 +21,7 @@ public final class TlsKeys {
         keys.put("ssl.quorum.enabledProtocols", versions);
         keys.put("ssl.quorum.ciphersuites", ciphers);
         keys.put("ssl.quorum.clientAuth", "need");
-        // 3.9.6 would have the JDK compare the client's name, which the JDK refuses on the server's side
+        // ZooKeeper would have the JDK compare the client's name, which the JDK refuses on the server's side
         keys.put("ssl.quorum.clientHostnameVerification", "false");
         if (settings.wanted()) {
             keys.put("secureClientPort", settings.secureClientPort());

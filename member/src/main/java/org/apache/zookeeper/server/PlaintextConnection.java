@@ -3,10 +3,13 @@ package org.apache.zookeeper.server;
 import io.arkeeper.member.connection.AddressedConnection;
 import io.arkeeper.member.connection.MalformedInput;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.Queue;
 import org.apache.zookeeper.server.NIOServerCnxnFactory.SelectorThread;
 
 /**
@@ -21,6 +24,7 @@ import org.apache.zookeeper.server.NIOServerCnxnFactory.SelectorThread;
 public abstract class PlaintextConnection extends NIOServerCnxn implements AddressedConnection {
 
     private static final int MOST_AT_ONCE = 32; // requests; other connections wait meanwhile
+    private static final VarHandle ANSWERS = answers();
 
     private final InetSocketAddress from;
     private boolean hasReadRequest; // only one thread reads at a time
@@ -73,6 +77,25 @@ public abstract class PlaintextConnection extends NIOServerCnxn implements Addre
     public void enableRecv() {
         receives = true;
         super.enableRecv();
+    }
+
+    /**
+     * Frees the answers that were not sent, because ZooKeeper keeps references to closed connections. It does nothing while the
+     * socket is open, where the client could get a later answer behind half of an earlier one.
+     */
+    protected final void dropAnswers() {
+        if (!isSocketOpen()) {
+            ((Queue<?>) ANSWERS.get(this)).clear();
+        }
+    }
+
+    private static VarHandle answers() {
+        try {
+            return MethodHandles.privateLookupIn(NIOServerCnxn.class, MethodHandles.lookup())
+                    .findVarHandle(NIOServerCnxn.class, "outgoingBuffers", Queue.class);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("ZooKeeper's NIOServerCnxn has changed", e);
+        }
     }
 
     /** Whether it was closed because of bytes that no ZooKeeper client sends. */

@@ -2,6 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.arkeeper.member.admission.PartialRequestBudget;
 import io.arkeeper.member.connection.BlockedClients;
+import io.arkeeper.member.connection.ClientAnswerMemory;
 import io.arkeeper.member.connection.ClientEngine;
 import io.arkeeper.member.connection.ClientLogin;
 import io.arkeeper.member.connection.ClientRequestMemory;
@@ -9,22 +10,27 @@ import io.arkeeper.member.connection.ClosedConnections;
 import io.arkeeper.member.connection.FailedLogins;
 import io.arkeeper.member.connection.MalformedInput;
 import io.arkeeper.member.connection.RequestAssembler;
+import io.arkeeper.member.connection.UnreadAnswerBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.AttributeKey;
+import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +52,8 @@ import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
  *   <li>A connection counts towards the limits as soon as it is open. ZooKeeper counts it after the TLS handshake, so
  *       one address can open any number.
  *   <li>A connection that begins no session is closed after a while. ZooKeeper lets it stay open.
- *   <li>The memory for requests that have not arrived completely is {@linkplain ClientRequestMemory limited}.
+ *   <li>The memory for requests that have not arrived completely is {@linkplain ClientRequestMemory limited}, and
+ *       so is that {@linkplain ClientAnswerMemory for answers}.
  *   <li>Addresses that send malformed messages can be {@linkplain BlockedClients blocked}.
  *   <li>Connections share one TLS context as long as the certificates are the same, so clients can resume TLS sessions.
  *       ZooKeeper creates a context for each connection.
@@ -70,6 +77,7 @@ public final class TlsConnections extends NettyServerCnxnFactory {
     private final CounterSet ended = ClosedConnections.counter();
     private final FailedLogins failedLogins = new FailedLogins();
     private final ClientRequestMemory held = new ClientRequestMemory();
+    private final ClientAnswerMemory unread = new ClientAnswerMemory();
     private final BlockedClients blocked = new BlockedClients();
 
     public TlsConnections() {
@@ -116,6 +124,20 @@ public final class TlsConnections extends NettyServerCnxnFactory {
         return most > 0 && fromOneAddress > most;
     }
 
+    /** ZooKeeper closes a connection once its answers are written, which a client that does not read prevents. */
+    private static void abort(NettyServerCnxn connection, ChannelHandlerContext context) {
+        connection.close(DisconnectReason.CONNECTION_CLOSE_FORCED);
+        ChannelHandlerContext belowTls = context.pipeline().firstContext(); // null once the connection has ended
+        if (belowTls != null) {
+            Future<?> _ = belowTls.close();
+        }
+    }
+
+    private static void drop(Object answer, ChannelPromise promise) {
+        ReferenceCountUtil.release(answer);
+        promise.tryFailure(new ClosedChannelException());
+    }
+
     private static void expire(NettyServerCnxn connection) {
         if (connection.getSessionId() == 0) {
             ServerMetrics.getMetrics().SESSIONLESS_CONNECTIONS_EXPIRED.add(1);
@@ -129,12 +151,14 @@ public final class TlsConnections extends NettyServerCnxnFactory {
      * @param deadline closes it if it has no session by then
      * @param requests the bytes of requests that have not arrived completely
      * @param share the memory that these bytes take
+     * @param answers the memory of its unread answers
      */
     private record OpenConnection(
             NettyServerCnxn connection,
             Future<?> deadline,
             RequestAssembler requests,
-            PartialRequestBudget.Share share) {
+            PartialRequestBudget.Share share,
+            UnreadAnswerBudget.Share answers) {
 
         /** The requests that have arrived completely by now. */
         ByteBuf read(ByteBuf bytes) {
@@ -176,6 +200,25 @@ public final class TlsConnections extends NettyServerCnxnFactory {
         void end() {
             share.end();
             requests.drop();
+        }
+    }
+
+    /** Runs in the thread that answers, which can be faster than the one that encrypts. */
+    private static final class AnswerCounter extends ChannelOutboundHandlerAdapter {
+
+        private final UnreadAnswerBudget.Share answers;
+
+        AnswerCounter(UnreadAnswerBudget.Share answers) {
+            this.answers = answers;
+        }
+
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            if (answers.queuesCopy(message instanceof ByteBuf answer ? answer.readableBytes() : 0)) {
+                Future<?> _ = context.write(message, promise.addListener(_ -> answers.sent()));
+            } else {
+                drop(message, promise);
+            }
         }
     }
 
@@ -223,6 +266,9 @@ public final class TlsConnections extends NettyServerCnxnFactory {
             super.channelActive(context);
             NettyServerCnxn connection = context.channel().attr(ZOOKEEPERS).get();
             if (connection != null) {
+                UnreadAnswerBudget.Share answers = unread.of(address(context), () -> abort(connection, context));
+                Future<?> _ = context.channel().closeFuture().addListener(_ -> answers.end());
+                context.pipeline().addLast(ImmediateEventExecutor.INSTANCE, new AnswerCounter(answers));
                 Future<?> deadline = context.executor()
                         .schedule(() -> expire(connection), sessionless.toNanos(), TimeUnit.NANOSECONDS);
                 PartialRequestBudget.Share share =
@@ -230,7 +276,11 @@ public final class TlsConnections extends NettyServerCnxnFactory {
                 context.channel()
                         .attr(OWN)
                         .set(new OpenConnection(
-                                connection, deadline, new RequestAssembler(BinaryInputArchive.maxBuffer), share));
+                                connection,
+                                deadline,
+                                new RequestAssembler(BinaryInputArchive.maxBuffer),
+                                share,
+                                answers));
             }
         }
 
@@ -294,6 +344,11 @@ public final class TlsConnections extends NettyServerCnxnFactory {
 
         @Override
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) throws Exception {
+            OpenConnection open = context.channel().attr(OWN).get();
+            if (open != null && open.answers().hasEnded()) {
+                drop(message, promise); // it waited for this thread, and counts no more
+                return;
+            }
             if (message instanceof ByteBuf answer && answer.readableBytes() >= ERROR_AT + Integer.BYTES) {
                 failedLogins.look(answer.getInt(answer.readerIndex() + ERROR_AT));
             }

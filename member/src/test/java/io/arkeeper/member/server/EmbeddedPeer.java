@@ -10,6 +10,7 @@ import io.arkeeper.member.connection.ProcessContext;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.superuser.SuperuserSessions;
 import io.arkeeper.member.testing.NoForeignEnsembles;
+import io.arkeeper.member.testing.NoServerFailures;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -105,7 +106,7 @@ final class EmbeddedPeer extends QuorumPeerMain {
                 new NoForeignEnsembles(),
                 QuorumSecurity.PLAINTEXT,
                 BlockedAddresses.of(0),
-                failure -> {});
+                new NoServerFailures());
         Thread.ofPlatform().daemon().name("server-" + id).start(() -> {
             try {
                 runFromConfig(config);

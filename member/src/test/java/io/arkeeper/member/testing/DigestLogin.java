@@ -22,8 +22,15 @@ public final class DigestLogin {
      */
     public static byte[] answer(byte[] challenge, String protocol, String server, String user, String password)
             throws SaslException {
+        return answerAs(user, challenge, protocol, server, user, password);
+    }
+
+    /** The same for a user that asks to be authorized as {@code identity}. */
+    public static byte[] answerAs(
+            String identity, byte[] challenge, String protocol, String server, String user, String password)
+            throws SaslException {
         SaslClient client =
-                Sasl.createSaslClient(new String[] {"DIGEST-MD5"}, null, protocol, server, Map.of(), callbacks -> {
+                Sasl.createSaslClient(new String[] {"DIGEST-MD5"}, identity, protocol, server, Map.of(), callbacks -> {
                     for (Callback callback : callbacks) {
                         switch (callback) {
                             case NameCallback name -> name.setName(user);

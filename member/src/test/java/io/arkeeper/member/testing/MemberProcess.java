@@ -51,6 +51,7 @@ public final class MemberProcess implements AutoCloseable {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+ExitOnOutOfMemoryError",
                         "-Djdk.net.hosts.file=" + System.getProperty("jdk.net.hosts.file"),
                         "-Djava.security.properties=" + System.getProperty("java.security.properties"),
                         "-cp",
@@ -92,6 +93,16 @@ public final class MemberProcess implements AutoCloseable {
     /** What it says of itself. */
     public String report() throws IOException, InterruptedException {
         return get(8081, "/api/v1/member").body();
+    }
+
+    /** The value of a metric without labels; 0 if it has none of that name. */
+    public double metric(String name) throws IOException, InterruptedException {
+        return get(8080, "/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(name + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
+                .sum();
     }
 
     /** Its answers over HTTP, and what the system knows of its process. */

@@ -132,6 +132,10 @@ final class PodAdvice {
                 "while the others have quorum, `arkeeper member resync %s %s` syncs it from the leader; without"
                                 .formatted(pod, snapshot.name())
                         + " quorum see `arkeeper recover`";
+            case TRANSACTION_FAILED ->
+                ("while the others have quorum, `arkeeper member resync %s %s` syncs it from the leader; without quorum,"
+                                + " `arkeeper recover %s --skip-transaction` with the zxid above forms the ensemble again without that transaction")
+                        .formatted(pod, snapshot.name(), snapshot.name());
             case NOT_RESPONDING ->
                 "check the load of its node and its disk; if it stays like this, read its log: `kubectl -n %s logs %s`"
                         .formatted(snapshot.namespace(), pod);

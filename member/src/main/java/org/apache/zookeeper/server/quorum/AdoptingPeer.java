@@ -10,12 +10,12 @@ import io.arkeeper.member.adopt.FollowedDatabase;
 import io.arkeeper.member.adopt.LeaderLink;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.connection.DelayableConnections;
+import io.arkeeper.member.database.ServerFailures;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
@@ -49,9 +49,9 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
             ForeignEnsembles foreign,
             QuorumSecurity security,
             BlockedAddresses blocked,
-            Consumer<IOException> writeFailed)
+            ServerFailures failures)
             throws SaslException {
-        super(bindAddress, stopped, foreign, security, blocked, writeFailed);
+        super(bindAddress, stopped, foreign, security, blocked, failures);
         this.adoption = adoption;
         this.following = adoption.phase() != AdoptionPhase.SWITCHED;
     }

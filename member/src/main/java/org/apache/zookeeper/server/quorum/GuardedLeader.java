@@ -59,6 +59,17 @@ public final class GuardedLeader extends OrderedSyncLeader {
         }
     }
 
+    /**
+     * ZooKeeper asks whether a new configuration moves the leader, and commits nothing more if it does. It resolves the
+     * leader's name twice for that, and two name servers with caches can give two addresses. So the names are compared.
+     */
+    @Override
+    MultipleAddresses recreateSocketAddresses(MultipleAddresses addresses) {
+        return new MultipleAddresses(addresses.getAllAddresses().stream()
+                .map(address -> InetSocketAddress.createUnresolved(address.getHostString(), address.getPort()))
+                .toList());
+    }
+
     public ZooKeeperServer server() {
         return zk;
     }

@@ -9,6 +9,7 @@ import org.apache.zookeeper.server.ContainerManager;
 import org.apache.zookeeper.server.FinalRequestProcessor;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.RequestProcessor;
+import org.apache.zookeeper.server.ZooKeeperServerListener;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 
 /**
@@ -25,10 +26,12 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 final class GuardedLeaderServer extends LeaderZooKeeperServer {
 
     private final ReadableRequests readable = new ReadableRequests();
+    private final ApplyThread applyThread;
     private Optional<ContainerManager> containers = Optional.empty();
 
     GuardedLeaderServer(FileTxnSnapLog files, GuardedPeer self) throws IOException {
         super(files, self, self.getZkDb());
+        applyThread = self.applyThread();
     }
 
     @Override
@@ -60,12 +63,18 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
                 prepRequestProcessor,
                 Integer.getInteger("znode.container.checkIntervalMs", (int) TimeUnit.MINUTES.toMillis(1)),
                 Integer.getInteger("znode.container.maxPerMinute", 10_000),
+                // ZooKeeper's default would delete stored containers that never had a child, after five minutes
                 Long.getLong("znode.container.maxNeverUsedIntervalMs", 0)));
     }
 
     @Override
     public void submitRequestNow(Request request) {
         super.submitRequestNow(readable.orError(request));
+    }
+
+    @Override
+    public ZooKeeperServerListener getZooKeeperServerListener() {
+        return applyThread.listener(super.getZooKeeperServerListener());
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.arkeeper.member.connection.LabelledCounter;
 import io.arkeeper.member.connection.ReadableRequests;
 import io.arkeeper.member.database.DatabaseForClients;
 import io.arkeeper.member.database.GuardedDatabase;
+import io.arkeeper.member.database.ServerFailures;
+import io.arkeeper.member.database.WatchedDatabase;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,13 +30,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.metrics.CounterSet;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ZKDatabase;
+import org.apache.zookeeper.server.ZooKeeperServerListener;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.auth.QuorumAuthServer;
 import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
@@ -47,14 +49,13 @@ import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
  *       reads from it.
  *   <li>Members of other ensembles neither vote, follow nor lead here. ZooKeeper tells members apart by their number
  *       only.
- *   <li>A member keeps its identity when its address changes. ZooKeeper compares resolved addresses to find out whether
- *       a configuration moves the leader: in {@code Leader.getDesignatedLeader} its own, in {@code processReconfig} its
- *       leader's. After a pod has got another address they differ although nothing moved, and the leader never commits
- *       anything again (ZOOKEEPER-4708, not fixed in 3.9). Here the same name and ports mean the same member.
+ *   <li>A follower keeps its leader when the leader's address changes and DNS does not answer with the new one. The same
+ *       name and ports mean the same member; see also {@link GuardedLeader#recreateSocketAddresses}.
  *   <li>A leader is followed while DNS still has its former address, see {@link LeaderAddress}.
  *   <li>Each port and each connection to another member uses TLS or plaintext as {@link QuorumSecurity} says at that
  *       moment. ZooKeeper has one setting for the life of the process.
  *   <li>The database writes nothing after a failed write, and is compared with the leader's.
+ *   <li>A failure to apply a transaction is reported, see {@link ApplyThread}.
  * </ul>
  *
  * <p>It is in ZooKeeper's package because the constructors of {@link Follower} and {@link Observer} and the server side
@@ -73,7 +74,8 @@ public class GuardedPeer extends QuorumPeer {
     private final QuorumSecurity security;
     private final PlaintextCheck plaintext;
     private final BlockedAddresses blocked;
-    private final Consumer<IOException> writeFailed;
+    private final ServerFailures failures;
+    private final ApplyThread applyThread;
     private final LostQuorumDetector lostQuorum = new LostQuorumDetector();
     private final ThreadLocal<Boolean> callsWithTls = new ThreadLocal<>();
     private volatile Optional<GuardedLeader> candidate = Optional.empty(); // while it waits for a quorum
@@ -90,7 +92,7 @@ public class GuardedPeer extends QuorumPeer {
      * @param foreign recognises members of other ensembles
      * @param security how it talks to the other members
      * @param blocked the addresses that are blocked from the election port and the quorum port
-     * @param writeFailed is told when a log or snapshot could not be written; nothing is written after that
+     * @param failures is told when the server must not continue
      */
     public GuardedPeer(
             Optional<InetAddress> bindAddress,
@@ -98,7 +100,7 @@ public class GuardedPeer extends QuorumPeer {
             ForeignEnsembles foreign,
             QuorumSecurity security,
             BlockedAddresses blocked,
-            Consumer<IOException> writeFailed)
+            ServerFailures failures)
             throws SaslException {
         super();
         this.bindAddress = bindAddress;
@@ -107,7 +109,8 @@ public class GuardedPeer extends QuorumPeer {
         this.security = security;
         this.plaintext = new PlaintextCheck(security);
         this.blocked = blocked;
-        this.writeFailed = writeFailed;
+        this.failures = failures;
+        this.applyThread = new ApplyThread(failures::applyFailed);
     }
 
     @Override
@@ -139,7 +142,7 @@ public class GuardedPeer extends QuorumPeer {
     public void setTxnFactory(FileTxnSnapLog files) {
         try {
             super.setTxnFactory(new GuardedDatabase(
-                    files.getDataLogDir().getParentFile(), files.getSnapDir().getParentFile(), writeFailed));
+                    files.getDataLogDir().getParentFile(), files.getSnapDir().getParentFile(), failures::writeFailed));
         } catch (IOException e) {
             throw new UncheckedIOException(e); // the same directories were there a moment ago
         }
@@ -148,13 +151,27 @@ public class GuardedPeer extends QuorumPeer {
     /** Takes one that compares its data with the leader's, and shows clients no addresses to connect to. */
     @Override
     public void setZKDatabase(ZKDatabase database) {
-        compared = Optional.of(new DatabaseForClients(getTxnFactory()));
+        compared = Optional.of(new WatchedDatabase(getTxnFactory(), failures::applyFailed));
         super.setZKDatabase(compared.get());
     }
 
     /** The transaction after which the data first differed from the leader's, empty if they agree. */
     public OptionalLong differsSince() {
         return compared.map(DatabaseForClients::differsSince).orElse(OptionalLong.empty());
+    }
+
+    /** Frees the memory of a database that could not be loaded. */
+    public void clearDatabase() {
+        getZkDb().clear();
+    }
+
+    /** Reports a failure if the server runs without its thread for applying transactions. */
+    public void checkApplyThread() {
+        Optional.ofNullable(getActiveServer()).ifPresent(applyThread::check);
+    }
+
+    final ApplyThread applyThread() {
+        return applyThread;
     }
 
     /** Closes the plaintext connections with other members, now that TLS is required. */
@@ -297,6 +314,11 @@ public class GuardedPeer extends QuorumPeer {
             public void submitRequestNow(Request request) {
                 super.submitRequestNow(readable.orError(request));
             }
+
+            @Override
+            public ZooKeeperServerListener getZooKeeperServerListener() {
+                return applyThread.listener(super.getZooKeeperServerListener());
+            }
         };
         return new RetryingFollower(this, server, FOLLOWER_TIMEOUT, this::isConnectedWithLeader) {
             @Override
@@ -321,6 +343,11 @@ public class GuardedPeer extends QuorumPeer {
             @Override
             public void submitRequestNow(Request request) {
                 super.submitRequestNow(readable.orError(request));
+            }
+
+            @Override
+            public ZooKeeperServerListener getZooKeeperServerListener() {
+                return applyThread.listener(super.getZooKeeperServerListener());
             }
         };
         return new Observer(this, server) {
@@ -381,10 +408,7 @@ public class GuardedPeer extends QuorumPeer {
         }
     }
 
-    /**
-     * This member's quorum address as the newest configuration has it, if it names the same host and port; that is what
-     * it is about to be compared with.
-     */
+    /** See {@link #makeLeader}. */
     @Override
     public MultipleAddresses getQuorumAddress() {
         MultipleAddresses known = super.getQuorumAddress();
@@ -392,9 +416,7 @@ public class GuardedPeer extends QuorumPeer {
             int port = known.getOne().getPort();
             return new MultipleAddresses(new InetSocketAddress(bindAddress.get(), port));
         }
-        QuorumVerifier newest = newest(getQuorumVerifier(), getLastSeenQuorumVerifier());
-        QuorumServer self = newest == null ? null : newest.getAllMembers().get(getMyId());
-        return self != null && sameNames(self.addr, known) ? self.addr : known;
+        return known;
     }
 
     /**
@@ -421,13 +443,6 @@ public class GuardedPeer extends QuorumPeer {
             before.electionAddr =
                     sameNames(before.electionAddr, after.electionAddr) ? after.electionAddr : before.electionAddr;
         }
-    }
-
-    private static QuorumVerifier newest(QuorumVerifier committed, QuorumVerifier lastSeen) {
-        if (lastSeen == null || committed == null) {
-            return committed;
-        }
-        return lastSeen.getVersion() > committed.getVersion() ? lastSeen : committed;
     }
 
     private static boolean sameNames(MultipleAddresses some, MultipleAddresses others) {

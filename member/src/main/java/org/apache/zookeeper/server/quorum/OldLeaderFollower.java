@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.ZooKeeperServerListener;
 import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
 
 /**
@@ -35,18 +36,23 @@ final class OldLeaderFollower extends Follower {
     private final LeaderLink link;
     private boolean hasHistory; // the leader expects no acknowledgement before that of NEWLEADER
 
-    OldLeaderFollower(QuorumPeer peer, LeaderLink link) throws IOException {
+    OldLeaderFollower(GuardedPeer peer, LeaderLink link) throws IOException {
         super(peer, server(peer, link));
         this.link = link;
     }
 
-    private static FollowerZooKeeperServer server(QuorumPeer peer, LeaderLink link) throws IOException {
+    private static FollowerZooKeeperServer server(GuardedPeer peer, LeaderLink link) throws IOException {
         ReadableRequests readable = new ReadableRequests();
         return new FollowerZooKeeperServer(peer.getTxnFactory(), peer, peer.getZkDb()) {
             @Override
             public void submitRequestNow(Request request) {
                 Request checked = readable.orError(request);
                 super.submitRequestNow(link.isVersion34() ? RequestsOf34.orError(checked) : checked);
+            }
+
+            @Override
+            public ZooKeeperServerListener getZooKeeperServerListener() {
+                return peer.applyThread().listener(super.getZooKeeperServerListener());
             }
         };
     }

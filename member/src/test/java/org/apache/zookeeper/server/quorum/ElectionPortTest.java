@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.arkeeper.member.admission.BlockedAddresses;
 import io.arkeeper.member.admission.QuorumSecurity;
 import io.arkeeper.member.testing.NoForeignEnsembles;
+import io.arkeeper.member.testing.NoServerFailures;
 import io.arkeeper.member.testing.PeerMessages;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,7 +63,7 @@ final class ElectionPortTest {
                     new NoForeignEnsembles(),
                     QuorumSecurity.PLAINTEXT,
                     BlockedAddresses.of(0),
-                    failure -> {});
+                    new NoServerFailures());
         }
 
         @Override

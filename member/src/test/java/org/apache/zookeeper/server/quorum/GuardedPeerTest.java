@@ -6,18 +6,27 @@ import io.arkeeper.member.admission.BlockedAddresses;
 import io.arkeeper.member.admission.ForeignEnsembles;
 import io.arkeeper.member.admission.QuorumSecurity;
 import io.arkeeper.member.testing.NoForeignEnsembles;
+import io.arkeeper.member.testing.NoServerFailures;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import javax.security.sasl.SaslException;
+import org.apache.zookeeper.server.ZKDatabase;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
 import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** ZOOKEEPER-4708: what the leader compares before it commits. */
 final class GuardedPeerTest {
+
+    @TempDir
+    private Path root;
 
     private static InetSocketAddress resolved(String host, int port, int lastByte) throws UnknownHostException {
         return new InetSocketAddress(InetAddress.getByAddress(host, new byte[] {127, 0, 9, (byte) lastByte}), port);
@@ -41,13 +50,25 @@ final class GuardedPeerTest {
                 foreign,
                 QuorumSecurity.PLAINTEXT,
                 BlockedAddresses.of(0),
-                failure -> {});
+                new NoServerFailures());
         peer.setMyid(1);
         return peer;
     }
 
-    private static MultipleAddresses compared(QuorumMaj config) {
-        return config.getVotingMembers().get(1L).addr;
+    /** Whether the leader stays the leader once the configuration is committed; otherwise it commits nothing more. */
+    private boolean leadsOn(GuardedPeer peer, QuorumMaj next) throws IOException {
+        peer.setTxnFactory(new FileTxnSnapLog(root.toFile(), root.toFile()));
+        peer.setZKDatabase(new ZKDatabase(peer.getTxnFactory()));
+        peer.setQuorumListenOnAllIPs(true);
+        Leader leader = peer.makeLeader(peer.getTxnFactory());
+        try {
+            Leader.Proposal proposal = new Leader.Proposal();
+            proposal.addQuorumVerifier(next);
+            proposal.qvAcksetPairs.getLast().getAckset().add(2L);
+            return leader.getDesignatedLeader(proposal, 1) == 1;
+        } finally {
+            leader.closeSockets();
+        }
     }
 
     @Test
@@ -60,9 +81,7 @@ final class GuardedPeerTest {
                         InetSocketAddress.createUnresolved("zk-0", 3888)),
                 false);
         QuorumMaj next = config(1, resolved("zk-0", 2888, 1), resolved("zk-0", 3888, 1));
-        peer.setLastSeenQuorumVerifier(next, false);
-
-        assertThat(compared(next)).isEqualTo(peer.getQuorumAddress());
+        assertThat(leadsOn(peer, next)).isTrue();
     }
 
     @Test
@@ -70,9 +89,7 @@ final class GuardedPeerTest {
         GuardedPeer peer = peer();
         peer.setQuorumVerifier(config(0, resolved("zk-0", 2888, 1), resolved("zk-0", 3888, 1)), false);
         QuorumMaj next = config(1, resolved("zk-0", 2888, 11), resolved("zk-0", 3888, 11));
-        peer.setLastSeenQuorumVerifier(next, false);
-
-        assertThat(compared(next)).isEqualTo(peer.getQuorumAddress());
+        assertThat(leadsOn(peer, next)).isTrue();
     }
 
     @Test
@@ -80,9 +97,7 @@ final class GuardedPeerTest {
         GuardedPeer peer = peer();
         peer.setQuorumVerifier(config(0, resolved("zk-0", 2888, 1), resolved("zk-0", 3888, 1)), false);
         QuorumMaj next = config(1, resolved("zk-0", 12888, 1), resolved("zk-0", 3888, 1));
-        peer.setLastSeenQuorumVerifier(next, false);
-
-        assertThat(compared(next)).isNotEqualTo(peer.getQuorumAddress());
+        assertThat(leadsOn(peer, next)).isFalse();
     }
 
     @Test

@@ -1,0 +1,61 @@
+package io.arkeeper.core.report;
+
+import io.arkeeper.core.database.Zxid;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The field {@code applyFailure} of a {@link MemberReport}: ZooKeeper failed while it applied transactions.
+ *
+ * @param zxids the transactions that failed, oldest first; none if the thread ended between two
+ * @param error the class of the exception. Its message can have a znode's path, so only the log has it
+ */
+public record ApplyFailure(Instant at, List<Long> zxids, String error) {
+
+    public ApplyFailure {
+        zxids = List.copyOf(zxids);
+    }
+
+    /** @throws UnreadableReport if the fields are not those of {@link #toMap} */
+    public static ApplyFailure fromMap(Map<?, ?> map) {
+        return from(new FieldReader(map));
+    }
+
+    static ApplyFailure from(FieldReader fields) {
+        return new ApplyFailure(
+                fields.required("at", FieldReader::instant),
+                fields.parse("zxids", "hexadecimal numbers", () -> fields.texts("zxids").stream()
+                        .map(Long::decode)
+                        .toList()),
+                fields.text("error").orElse("?"));
+    }
+
+    public Map<String, Object> toMap() {
+        return new FieldWriter()
+                .put("at", at.toString())
+                .put("zxids", zxids.stream().map(Zxid::text).toList())
+                .put("error", error)
+                .toMap();
+    }
+
+    /** E.g. {@code transaction 0x100000003 and 2 later ones}; requires that one failed. */
+    public String transactions() {
+        int later = zxids.size() - 1;
+        return "transaction " + Zxid.text(zxids.getFirst())
+                + (later == 0 ? "" : " and %d later %s".formatted(later, later == 1 ? "one" : "ones"));
+    }
+
+    /** What happened to a member that was running. */
+    public String sentence() {
+        return "its thread for applying transactions died%s at %s (%s)"
+                .formatted(zxids.isEmpty() ? "" : " in " + transactions(), at, error);
+    }
+
+    /** What to do about a member that serves again. */
+    public static String advice(String pod) {
+        return ("it restarted and loaded its data from its volume again. Report the stack trace in the log of its run"
+                        + " before. A clean restart of %s, as by 'arkeeper roll', ends this warning")
+                .formatted(pod);
+    }
+}

@@ -1,0 +1,101 @@
+package io.arkeeper.member;
+
+import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.Cause;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.member.testing.FailingWatches;
+import io.arkeeper.member.testing.MemberProcess;
+import io.arkeeper.member.testing.TestNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** ZooKeeper fails in the middle of a transaction. */
+final class ApplyFailureIT {
+
+    private static final String METRIC = "arkeeper_apply_failed";
+
+    @TempDir
+    private Path root;
+
+    private Path bug;
+    private long zxid;
+
+    private MemberProcess start() throws IOException {
+        return MemberProcess.start(root, Map.of(), Map.of(), FailingWatches.properties(bug));
+    }
+
+    private static MemberReport report(MemberProcess member) throws IOException, InterruptedException {
+        return MemberReport.fromMap(JSON.std.mapFrom(member.report()));
+    }
+
+    @BeforeEach
+    void theMemberEndsAtOnce() throws Exception {
+        TestNames.lead("127.0.77.1");
+        bug = Files.createFile(root.resolve("bug"));
+        try (MemberProcess member = start().awaitReady();
+                ZooKeeper client = new ZooKeeper(member.clients(), 10_000, event -> {})) {
+            assertThat(member.metric(METRIC)).isZero();
+            Stat before = new Stat();
+            client.create("/before", null, OPEN_ACL_UNSAFE, PERSISTENT, before);
+            zxid = before.getCzxid() + 1;
+
+            assertThatThrownBy(() -> client.create(FailingWatches.PATH, null, OPEN_ACL_UNSAFE, PERSISTENT))
+                    .isInstanceOf(ConnectionLossException.class);
+
+            assertThat(member.exitCode()).isEqualTo(1);
+            assertThat(member.log().lines().toList().getLast())
+                    .contains("its thread for applying transactions died in transaction " + Zxid.text(zxid));
+        }
+    }
+
+    @Test
+    void aMemberThatLoadsItsDataAgainReportsTheFailureUntilACleanRestart() throws Exception {
+        Files.delete(bug);
+
+        try (MemberProcess member = start().awaitReady();
+                ZooKeeper client = new ZooKeeper(member.clients(), 10_000, event -> {})) {
+            assertThat(client.getChildren("/", false)).contains("before", "fails");
+            assertThat(report(member).applyFailure().orElseThrow().zxids()).containsExactly(zxid);
+            assertThat(member.metric(METRIC)).isOne();
+        }
+
+        try (MemberProcess member = start().awaitReady()) {
+            assertThat(report(member).applyFailure()).isEmpty();
+            assertThat(member.metric(METRIC)).isZero();
+        }
+    }
+
+    @Test
+    void aMemberThatFailsAgainAtItsStartStaysAndNamesTheTransaction() throws Exception {
+        try (MemberProcess member = start()) {
+            await().atMost(Duration.ofSeconds(60))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> report(member).state().equals("BROKEN"));
+
+            MemberReport report = report(member);
+            assertThat(report.cause()).hasValue(Cause.TRANSACTION_FAILED);
+            assertThat(report.reason())
+                    .startsWith("transaction %s of its log cannot be applied".formatted(Zxid.text(zxid)))
+                    .endsWith("'arkeeper recover --skip-transaction %s'".formatted(Zxid.text(zxid)));
+            assertThat(member.report()).as("open to the pod network").doesNotContain(FailingWatches.PATH);
+            assertThat(member.log()).contains("planted at " + FailingWatches.PATH);
+            assertThat(member.metric(METRIC)).isOne();
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.arkeeper.member.hostile;
+
+import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.arkeeper.member.testing.MemberProcess;
+import io.arkeeper.member.testing.RawSession;
+import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.member.testing.TlsProbe;
+import io.arkeeper.testing.MountedSecret;
+import io.arkeeper.testing.TestAuthority;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.zookeeper.MultiOperationRecord;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.proto.GetDataRequest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients ask a member with a heap of 256 MiB for more than that, and read late or never. */
+final class UnreadAnswersIT {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final String LARGE = "/large";
+    private static final int MEGABYTE = 1_000_000;
+    private static final String ENDED = "arkeeper_unread_answers_ended_total";
+    private static final String HELD = "arkeeper_unread_answer_bytes";
+
+    @TempDir
+    private Path root;
+
+    private final TestAuthority authority = new TestAuthority("House");
+    private MemberProcess member;
+    private ZooKeeper normal;
+
+    @BeforeEach
+    void start() throws Exception {
+        TestNames.lead("127.0.77.1");
+        MountedSecret secret = new MountedSecret(root.resolve("secret"))
+                .put(authority.issue("*.zk-headless.test.svc.cluster.local", "localhost"), authority);
+        Map<String, String> tls = Map.of(
+                "ARKEEPER_TLS", secret.directory().toString(),
+                "ARKEEPER_TLS_ENABLED", "true",
+                "ARKEEPER_TLS_PLAINTEXT_CLIENTS", "true");
+        member = MemberProcess.start(root, tls, Map.of(), "").awaitReady();
+        normal = new ZooKeeper(member.clients(), 10_000, event -> {});
+        normal.create(LARGE, new byte[MEGABYTE], OPEN_ACL_UNSAFE, PERSISTENT);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        normal.close();
+        member.close();
+    }
+
+    private RawSession session(boolean tls) throws IOException {
+        return tls
+                ? new RawSession(new TlsProbe(TestNames.host(0), 2281, Optional.of(authority.issue("app")), authority)
+                        .connect("TLSv1.3"))
+                : new RawSession(member.clients());
+    }
+
+    @ParameterizedTest(name = "TLS: {0}")
+    @ValueSource(booleans = {false, true})
+    void aClientThatDoesNotReadIsClosed_andItsAnswersAreFreed(boolean tls) throws Exception {
+        MultiOperationRecord reads = new MultiOperationRecord(Collections.nCopies(3, Op.getData(LARGE)));
+        for (int client = 1; client <= 6; client++) { // together they would fill the heap, were their answers kept
+            int ended = client;
+            try (RawSession session = session(tls)) {
+                try {
+                    for (int i = 0; i < 150; i++) {
+                        session.send(OpCode.multiRead, reads);
+                    }
+                } catch (SocketException closedAlready) {
+                    // the metric below shows why
+                }
+                await().atMost(DEADLINE).until(() -> member.metric(ENDED) == ended);
+            }
+        }
+
+        assertThat(normal.getData(LARGE, false, null)).hasSize(MEGABYTE);
+        await().atMost(DEADLINE).until(() -> member.metric(HELD) == 0);
+    }
+
+    @Test
+    void answersThatShareOneZnodeCountOnce() throws Exception {
+        try (RawSession session = session(false)) {
+            for (int i = 0; i < 400; i++) {
+                session.send(OpCode.getData, new GetDataRequest(LARGE, false));
+            }
+            await().atMost(DEADLINE).until(() -> member.metric("op_count_get_data") >= 400);
+
+            for (int i = 0; i < 400; i++) {
+                assertThat(session.read().body().getInt()).isEqualTo(MEGABYTE);
+            }
+        }
+
+        assertThat(member.metric(ENDED)).isZero();
+    }
+}

@@ -1,0 +1,15 @@
+package io.arkeeper.member.testing;
+
+import io.arkeeper.member.database.NotApplied;
+import io.arkeeper.member.database.ServerFailures;
+import java.io.IOException;
+
+/** For peers outside a member, which ZooKeeper's own reaction is enough for. */
+public final class NoServerFailures implements ServerFailures {
+
+    @Override
+    public void writeFailed(IOException failure) {}
+
+    @Override
+    public void applyFailed(NotApplied failure) {}
+}

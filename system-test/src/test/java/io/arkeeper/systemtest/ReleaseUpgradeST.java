@@ -1,9 +1,14 @@
 package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.report.MemberReport;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReleaseUpgradeST {
 
     /** Has ZooKeeper 3.9.5; its volumes and the messages between its members have format 1. */
-    private static final String RELEASED = "5bb5195";
+    private static final String FIRST = "5bb5195";
+
+    /** Version 0.1.0, with ZooKeeper 3.9.6 and the backup's archive of format 1. */
+    private static final String LAST = "a0b1b765";
 
     @TempDir
     private Path root;
@@ -49,16 +57,66 @@ final class ReleaseUpgradeST {
     }
 
     @Test
-    void aRollingUpgradeAndARestartOfAllLoseNoAcknowledgedWrite() throws Exception {
-        ReleasedMember member = ReleasedMember.of(RELEASED, home);
+    void aRollingUpgradeAndARollbackLoseNoAcknowledgedWrite() throws Exception {
+        ReleasedMember member = upgradeFrom(LAST, "3.9.6");
+
+        member.rollBack();
+        ensemble.names().reversed().forEach(this::replace);
+
+        assertThat(versions()).containsOnly("3.9.6");
+        writes.stopAndCheck(ensemble);
+    }
+
+    /** CVE-2026-100300: the released members log the transaction, and never start again. */
+    @Test
+    @Tag("long")
+    void volumesAndBackupsWithAQuotaThatTheReleasedMembersCannotApplyOpen() throws Exception {
+        ReleasedMember member = ReleasedMember.of(LAST, home);
+        try (LocalShell shell = new LocalShell(root, home)) {
+            shell.up("");
+            shell.run(
+                    "arkeeper zk -- create /before 1; arkeeper zk -- create /zookeeper/quota/zookeeper_limits '' || true");
+            await().atMost(LocalShell.TIMEOUT)
+                    .ignoreExceptionsInstanceOf(AssertionError.class)
+                    .until(() -> shell.run("arkeeper zk -- create /after 2 || arkeeper zk -- get /after"), _ -> true);
+            long moment;
+            try (ZooKeeper client = shell.connect()) {
+                moment = client.exists("/after", false).getCzxid();
+            }
+            await().atMost(LocalShell.TIMEOUT).until(() -> shell.leader()
+                    .flatMap(MemberReport::backup)
+                    .filter(backup -> backup.hasArchived(moment))
+                    .isPresent());
+            shell.run("arkeeper down");
+
+            member.upgrade();
+            shell.up("");
+
+            String all = "arkeeper zk -- ls -R /";
+            assertThat(shell.run(all)).contains("/before", "/after", "/zookeeper/quota/zookeeper_limits");
+            shell.run(
+                    "arkeeper zk -- delete /after; arkeeper backup verify; arkeeper restore --at " + Zxid.text(moment));
+            assertThat(shell.run(all)).contains("/before", "/after", "/zookeeper/quota/zookeeper_limits");
+        }
+    }
+
+    private ReleasedMember upgradeFrom(String commit, String zooKeeper) throws IOException {
+        ReleasedMember member = ReleasedMember.of(commit, home);
         ensemble = TestEnsemble.started(root, TestRelease.of(3), member.distribution());
-        assertThat(versions()).containsOnly("3.9.5");
+        assertThat(versions()).containsOnly(zooKeeper);
         writes = CheckedWrites.to(ensemble);
 
         member.upgrade();
         ensemble.names().reversed().forEach(this::replace);
 
-        assertThat(versions()).hasSize(3).doesNotContain("3.9.5");
+        assertThat(versions()).hasSize(3).doesNotContain(zooKeeper);
+        return member;
+    }
+
+    @Test
+    @Tag("long")
+    void aRollingUpgradeFromTheFirstReleaseAndARestartOfAllLoseNoAcknowledgedWrite() throws Exception {
+        upgradeFrom(FIRST, "3.9.5");
         ensemble.stopAll();
         ensemble.pods().start();
         ensemble.awaitReady();

@@ -18,8 +18,10 @@ final class ReleasedMember {
     private static final String HOME = "@HOME@";
 
     private final Path home;
+    private final Path released;
 
-    private ReleasedMember(Path home) {
+    private ReleasedMember(Path home, Path released) {
+        this.released = released;
         this.home = home;
     }
 
@@ -34,8 +36,8 @@ final class ReleasedMember {
         }
         String built = said(checkout, "scripts/released", commit)
                 .orElseThrow(() -> new IOException("scripts/released " + commit + " failed; run it to see why"));
-        ReleasedMember member = new ReleasedMember(home);
-        member.take(Path.of(built.strip()));
+        ReleasedMember member = new ReleasedMember(home, Path.of(built.strip()));
+        member.rollBack();
         return member;
     }
 
@@ -55,6 +57,11 @@ final class ReleasedMember {
 
     MemberDistribution distribution() {
         return new MemberDistribution(home);
+    }
+
+    /** Members that start from now on are of the released commit. */
+    void rollBack() throws IOException {
+        take(released);
     }
 
     /** Members that start from now on are of this build. */

@@ -91,6 +91,7 @@ public final class ClusterStatus {
         Map<String, MemberReport> members = new LinkedHashMap<>();
         snapshot.conditions().forEach(condition -> snapshot.member(condition.pod())
                 .ifPresent(view -> members.put(condition.pod(), view)));
+        remarks.addAll(ApplyFailureRemarks.of(members.values()));
         edited().ifPresent(remarks::add);
         snapshot.refusedUpgrade().ifPresent(refused -> remarks.add(refused + "; run `doctor` to see what to do."));
         MembershipRemarks.of(snapshot.change()).forEach(remarks::add);

@@ -59,7 +59,11 @@ final class LocalStatus {
         return new StatusReport(
                 instance.name(),
                 sentence,
-                Stream.of(MembershipRemarks.of(change), TlsRemarks.of(answers), BackupRemarks.of(health))
+                Stream.of(
+                                ApplyFailureRemarks.of(answers.values()),
+                                MembershipRemarks.of(change),
+                                TlsRemarks.of(answers),
+                                BackupRemarks.of(health))
                         .flatMap(List::stream)
                         .toList(),
                 Optional.of(new QuorumStatus(health, unheard, instance.wanted(), change, false)),

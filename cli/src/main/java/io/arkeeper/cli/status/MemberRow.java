@@ -1,6 +1,7 @@
 package io.arkeeper.cli.status;
 
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
@@ -40,6 +41,9 @@ record MemberRow(
                         report.flatMap(MemberReport::tls)
                                 .map(TlsReport::notAfter)
                                 .map(Instant::toString))
+                .putIfKnown(
+                        "applyFailure",
+                        report.flatMap(MemberReport::applyFailure).map(ApplyFailure::toMap))
                 .putIfKnown("cause", cause.map(Cause::label))
                 .put("reason", reason)
                 .putAll(podFields)

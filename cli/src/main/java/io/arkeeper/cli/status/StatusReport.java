@@ -28,7 +28,11 @@ record StatusReport(
         List<MemberRow> members) {
 
     int exitCode() {
-        return quorum.map(QuorumStatus::exitCode).orElse(ExitCode.NOT_RUNNING);
+        int code = quorum.map(QuorumStatus::exitCode).orElse(ExitCode.NOT_RUNNING);
+        boolean hasFailed = members.stream()
+                .anyMatch(member ->
+                        member.report().flatMap(MemberReport::applyFailure).isPresent());
+        return code == ExitCode.OK && hasFailed ? ExitCode.NO_SPARE : code;
     }
 
     String table(Instant now) {

@@ -1,4 +1,6 @@
 package io.arkeeper.cli.testing;
+import java.util.List;
+import io.arkeeper.core.report.ApplyFailure;
 
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
@@ -84,7 +86,10 @@ public final class Views {
         return with(view, "zxid", zxid);
     }
 
-    /** The same member with TLS. */
+    /** The same member after it has failed to apply transaction 0x100000002. */
+ public static MemberReport afterApplyFailure(MemberReport view) { return with(view, "applyFailure", new ApplyFailure(Instant.EPOCH, List.of(0x100000002L), "NullPointerException").toMap()); }
+
+ /** The same member with TLS. */
     public static MemberReport withTls(MemberReport view, TlsReport tls) {
         return with(view, "tls", tls.toMap());
     }

@@ -144,6 +144,11 @@ public record MemberReport(
         return adoption.filter(AdoptionReport::isPending).isPresent();
     }
 
+    /** The failure that ended its run before. Empty if it cannot start for that reason, which its cause says. */
+    public Optional<ApplyFailure> restartedAfter() {
+        return applyFailure.filter(_ -> !cause.equals(Optional.of(Cause.TRANSACTION_FAILED)));
+    }
+
     /** E.g. {@code 0x100000000}. */
     public Optional<String> configVersion() {
         return config.map(known -> "0x" + known.versionText());

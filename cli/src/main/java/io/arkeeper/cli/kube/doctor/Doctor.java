@@ -13,6 +13,7 @@ import io.arkeeper.cli.kube.ReleaseUse;
 import io.arkeeper.cli.kube.RollPlan;
 import io.arkeeper.cli.local.EnsembleHealth;
 import io.arkeeper.cli.local.Plural;
+import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
 import java.time.Duration;
@@ -55,6 +56,7 @@ public final class Doctor {
         if (snapshot.isInstalled()) {
             doctor.pods();
             doctor.quorum();
+            doctor.data();
             doctor.configuration();
             doctor.disks();
             doctor.restarts();
@@ -171,6 +173,19 @@ public final class Doctor {
                                 missing),
                 "fix the members above, any %d of them; the data is safe meanwhile, and no write is accepted without a majority"
                         .formatted(Math.max(1, health.majority() - health.serving())));
+    }
+
+    private void data() {
+        snapshot.members().forEach((pod, member) -> {
+            member.restartedAfter()
+                    .ifPresent(
+                            failure -> found("%s: %s.".formatted(pod, failure.sentence()), ApplyFailure.advice(pod)));
+            member.differsSince()
+                    .ifPresent(zxid -> found(
+                            "%s: its data differ from the leader's since transaction %s.".formatted(pod, zxid),
+                            "if no other member says so, `arkeeper member resync %s %s` syncs it from the leader"
+                                    .formatted(pod, snapshot.name())));
+        });
     }
 
     private void configuration() {

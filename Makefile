@@ -7,7 +7,7 @@ MVN := source scripts/jdk && find_jdk && mvn -B -ntp
 verify = export GOGC=400; $(MVN) verify '-Dgroups=$(1)' $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-long format generate test-arm64 test-cluster bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-adopt bench-backup bench-tls bench-bundle soak clean
+.PHONY: help build test test-long test-zookeeper format generate test-arm64 test-cluster bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-adopt bench-backup bench-tls bench-bundle soak clean
 
 help: ## Show this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9-]+):.*## (.*)/  make \1\t\2/' | expand -t 23
@@ -19,8 +19,11 @@ build: ## Compile and package all modules, without tests
 test: build ## Check formatting and run the tests for every commit, as root side by side; prints the slowest
 	@$(call verify,!long)
 
-test-long: build ## Run the tests that are too slow for every commit
+test-long: build test-zookeeper ## Run the tests that are too slow for every commit
 	@$(call verify,long)
+
+test-zookeeper: build ## Run ZooKeeper's own tests of the classes that the member replaces
+	@$(MVN) -f scripts/zookeeper-tests.xml surefire:test
 
 format: ## Format all sources
 	@$(MVN) -q spotless:apply

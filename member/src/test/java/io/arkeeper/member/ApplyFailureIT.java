@@ -1,4 +1,7 @@
 package io.arkeeper.member;
+import org.apache.zookeeper.proto.ExistsRequest;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import io.arkeeper.member.testing.RawSession;
 
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
@@ -44,10 +47,10 @@ final class ApplyFailureIT {
         return MemberReport.fromMap(JSON.std.mapFrom(member.report()));
     }
 
-    @BeforeEach
-    void theMemberEndsAtOnce() throws Exception {
-        TestNames.lead("127.0.77.1");
-        bug = Files.createFile(root.resolve("bug"));
+    @BeforeEach void plant() throws IOException { TestNames.lead("127.0.77.1"); bug = Files.createFile(root.resolve("bug")); }
+
+ /** The member ends at once. */
+ private void failATransaction() throws Exception {
         try (MemberProcess member = start().awaitReady();
                 ZooKeeper client = new ZooKeeper(member.clients(), 10_000, event -> {})) {
             assertThat(member.metric(METRIC)).isZero();
@@ -64,9 +67,16 @@ final class ApplyFailureIT {
         }
     }
 
-    @Test
+    @Test void aMemberWhoseThreadDiesInAReadEnds() throws Exception {
+ try (MemberProcess member = start().awaitReady(); RawSession session = new RawSession(member.clients())) {
+ session.send(OpCode.exists, new ExistsRequest(FailingWatches.PATH, true));
+
+ assertThat(member.exitCode()).isEqualTo(1);
+ assertThat(member.log()).contains("its thread for applying transactions died at"); } }
+
+ @Test
     void aMemberThatLoadsItsDataAgainReportsTheFailureUntilACleanRestart() throws Exception {
-        Files.delete(bug);
+        failATransaction(); Files.delete(bug);
 
         try (MemberProcess member = start().awaitReady();
                 ZooKeeper client = new ZooKeeper(member.clients(), 10_000, event -> {})) {
@@ -82,7 +92,8 @@ final class ApplyFailureIT {
     }
 
     @Test
-    void aMemberThatFailsAgainAtItsStartStaysAndNamesTheTransaction() throws Exception {
+    void aMemberThatFailsAgainAtItsStartStaysAndNamesTheTransaction() throws Exception { failATransaction();
+
         try (MemberProcess member = start()) {
             await().atMost(Duration.ofSeconds(60))
                     .ignoreExceptionsInstanceOf(IOException.class)

@@ -17,11 +17,13 @@ import io.arkeeper.core.recovery.DiskReport.Empty;
 import io.arkeeper.core.recovery.DiskReport.Holds;
 import io.arkeeper.core.recovery.DiskReport.Silent;
 import io.arkeeper.core.recovery.DiskSummary;
+import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.UnreadableReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +58,14 @@ final class MemberDisks {
     Optional<MemberReport> self(String pod) {
         HttpGet.Answer answer = client.ask(pod, MemberReport.PATH, MemberClient.SHORT);
         return MemberReports.read(answer);
+    }
+
+    /** Of the members that do not start because they cannot apply transactions. */
+    Map<String, ApplyFailure> applyFailures(Collection<String> pods) {
+        Map<String, ApplyFailure> failures = new TreeMap<>();
+        pods.forEach(pod ->
+                self(pod).flatMap(MemberReport::failsToStartAt).ifPresent(failure -> failures.put(pod, failure)));
+        return failures;
     }
 
     /** Asks all pods at the same time. */

@@ -20,6 +20,7 @@ import io.arkeeper.core.recovery.OperatorChoices;
 import io.arkeeper.core.recovery.RecoveryPlan;
 import io.arkeeper.core.recovery.RecoveryPlan.Reform;
 import io.arkeeper.core.recovery.RecoveryPlan.Refuse;
+import io.arkeeper.core.recovery.Unapplied;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +80,12 @@ public final class RecoverCommand extends ReleaseCommand {
     List<String> lost = new ArrayList<>();
 
     @Option(
+            names = "--skip-transaction",
+            paramLabel = "ZXID",
+            description = "Give up this transaction, which keeps the members from starting; their message names it.")
+    Optional<String> skip = Optional.empty();
+
+    @Option(
             names = {"-y", "--yes"},
             description = "Do not ask.")
     boolean yes;
@@ -107,10 +114,15 @@ public final class RecoverCommand extends ReleaseCommand {
     int recover(MemberClient client) throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         MemberDisks disks = new MemberDisks(client);
+        Optional<Long> skipped = skip.map(RecoverCommand::zxid);
         SortedMap<String, DiskReport> found = disks.read();
         out.print(table(found));
         out.flush();
-        return switch (RecoveryPlan.of(found, new OperatorChoices(from, acceptLoss, Set.copyOf(lost)))) {
+        List<String> withData = found.keySet().stream()
+                .filter(pod -> found.get(pod).data().isPresent())
+                .toList();
+        Unapplied unapplied = new Unapplied(disks.applyFailures(withData), skipped);
+        return switch (RecoveryPlan.of(found, new OperatorChoices(from, acceptLoss, Set.copyOf(lost)), unapplied)) {
             case Refuse refuse -> throw new CommandFailure(exitCode(refuse), refuse.why());
             case Reform reform -> {
                 requireCopiesKept(reform, client, disks);
@@ -119,7 +131,8 @@ public final class RecoverCommand extends ReleaseCommand {
                 } else {
                     new Confirmation(out, cli.input()).require(consequence(reform));
                 }
-                new Recovery(client, disks, Duration.ofSeconds(timeoutSeconds), this::say).carryOut(reform);
+                new Recovery(client, disks, Duration.ofSeconds(timeoutSeconds), this::say)
+                        .carryOut(reform, unapplied.of(reform.from().pod()).size());
                 yield ExitCode.OK;
             }
         };
@@ -136,6 +149,17 @@ public final class RecoverCommand extends ReleaseCommand {
                                 member, disk.equals(reform.from()) ? MemberCopies.BACKUP : MemberCopies.SET_ASIDE, out))
                         .stream())
                 .toList());
+    }
+
+    private static long zxid(String typed) {
+        try {
+            return Long.parseLong(typed.strip().replaceFirst("^0[xX]", ""), 16);
+        } catch (NumberFormatException e) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "--skip-transaction is '%s', expected a zxid such as 0x100000003; 'arkeeper status' names it"
+                            .formatted(typed));
+        }
     }
 
     private static int exitCode(Refuse refuse) {

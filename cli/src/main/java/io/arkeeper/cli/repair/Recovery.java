@@ -45,7 +45,8 @@ final class Recovery {
         this.say = say;
     }
 
-    void carryOut(Reform reform) throws InterruptedException {
+    /** @param skipped how many transactions the chosen member leaves out; it knows which */
+    void carryOut(Reform reform, int skipped) throws InterruptedException {
         String chosen = reform.from().pod();
         for (DiskSummary other : reform.setAside()) {
             request(other.pod(), "/resync", chosen);
@@ -55,7 +56,7 @@ final class Recovery {
                     .isPresent());
             say.accept("%s moved its data aside".formatted(other.pod()));
         }
-        request(chosen, "/recover", body(reform));
+        request(chosen, "/recover", body(reform, skipped));
         await(chosen, "serve", () -> disks.self(chosen)
                 .filter(MemberReport::ready)
                 .isPresent());
@@ -65,12 +66,17 @@ final class Recovery {
         say.accept("all members serve again");
     }
 
-    private static String body(Reform reform) {
+    private static String body(Reform reform, int skipped) {
         try {
             return JSON.std.asString(Map.of(
-                    "id", UUID.randomUUID().toString(),
-                    "epoch", reform.epoch(),
-                    "restorable", Zxid.text(reform.from().restorable())));
+                    "id",
+                    UUID.randomUUID().toString(),
+                    "epoch",
+                    reform.epoch(),
+                    "skip",
+                    skipped,
+                    "restorable",
+                    Zxid.text(reform.from().restorable())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -119,7 +119,7 @@ final class RecoveryTest {
     private void recover() throws InterruptedException {
         MemberDisks disks = new MemberDisks(members);
         Reform reform = (Reform) RecoveryPlan.of(disks.read(), OperatorChoices.NONE);
-        new Recovery(members, disks, Duration.ofSeconds(20), said::add).carryOut(reform);
+        new Recovery(members, disks, Duration.ofSeconds(20), said::add).carryOut(reform, 0);
     }
 
     @Test

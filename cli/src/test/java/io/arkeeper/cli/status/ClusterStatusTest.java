@@ -35,13 +35,18 @@ final class ClusterStatusTest {
                         """);
     }
 
-    @Test void aMemberThatHasFailedToApplyATransactionIsNotHealthy() {
- StatusReport status = status(Snapshots.of(3).member(0, Views.afterApplyFailure(Views.follows(1, 3))));
+    @Test
+    void aMemberThatHasFailedToApplyATransactionIsNotHealthy() {
+        StatusReport status = status(Snapshots.of(3).member(0, Views.afterApplyFailure(Views.follows(1, 3))));
 
- assertThat(status.exitCode()).isEqualTo(ExitCode.NO_SPARE);
- assertThat(status.remarks()).singleElement().asString().startsWith("myzk-zookeeper-0: its thread for applying transactions died in transaction 0x100000002"); }
+        assertThat(status.exitCode()).isEqualTo(ExitCode.NO_SPARE);
+        assertThat(status.remarks())
+                .singleElement()
+                .asString()
+                .startsWith("myzk-zookeeper-0: its thread for applying transactions died in transaction 0x100000002");
+    }
 
- @Test
+    @Test
     void withoutTheRightToAskMembersNoQuorumIsClaimedOrDenied() {
         StatusReport status = status(
                 Snapshots.of(3).withoutRight(new MissingRight("jane", "get pods/portforward", "in namespace prod")));

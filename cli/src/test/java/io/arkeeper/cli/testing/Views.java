@@ -1,15 +1,15 @@
 package io.arkeeper.cli.testing;
-import java.util.List;
-import io.arkeeper.core.report.ApplyFailure;
 
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.Ports;
 import io.arkeeper.core.Topology;
+import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -87,9 +87,14 @@ public final class Views {
     }
 
     /** The same member after it has failed to apply transaction 0x100000002. */
- public static MemberReport afterApplyFailure(MemberReport view) { return with(view, "applyFailure", new ApplyFailure(Instant.EPOCH, List.of(0x100000002L), "NullPointerException").toMap()); }
+    public static MemberReport afterApplyFailure(MemberReport view) {
+        return with(
+                view,
+                "applyFailure",
+                new ApplyFailure(Instant.EPOCH, List.of(0x100000002L), "NullPointerException").toMap());
+    }
 
- /** The same member with TLS. */
+    /** The same member with TLS. */
     public static MemberReport withTls(MemberReport view, TlsReport tls) {
         return with(view, "tls", tls.toMap());
     }

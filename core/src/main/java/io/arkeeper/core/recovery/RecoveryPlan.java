@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *       unless the operator accepts that. A member that does not answer may hold anything.
  *   <li>Volumes of different ensembles are never compared: the operator names the right one, and accepts that the data
  *       of the others is moved aside.
- *   <li>No volume is used that no member starts with.
+ *   <li>No volume is used that no member starts with, unless the operator names the transaction to skip for that.
  *   <li>The new ensemble begins in an epoch above all that any of the volumes has seen, so a member that returns
  *       follows it.
  * </ol>
@@ -77,7 +77,12 @@ public sealed interface RecoveryPlan {
      * @param choices of the operator
      */
     static RecoveryPlan of(SortedMap<String, DiskReport> members, OperatorChoices choices) {
-        return new Decision(members, choices).plan();
+        return of(members, choices, Unapplied.NONE);
+    }
+
+    /** The same where members cannot apply transactions. */
+    static RecoveryPlan of(SortedMap<String, DiskReport> members, OperatorChoices choices, Unapplied unapplied) {
+        return new Decision(members, choices, unapplied).plan();
     }
 
     /** One decision. */
@@ -85,9 +90,11 @@ public sealed interface RecoveryPlan {
 
         private final SortedMap<String, DiskReport> members;
         private final OperatorChoices choices;
+        private final Unapplied unapplied;
         private final List<DiskSummary> disks;
 
-        private Decision(SortedMap<String, DiskReport> members, OperatorChoices choices) {
+        private Decision(SortedMap<String, DiskReport> members, OperatorChoices choices, Unapplied unapplied) {
+            this.unapplied = unapplied;
             this.members = members;
             this.choices = choices;
             this.disks = members.values().stream()
@@ -198,7 +205,7 @@ public sealed interface RecoveryPlan {
         private Optional<RecoveryPlan> possibleQuorum() {
             EnsembleConfig config = config();
             List<MemberId> electing = sameEnsemble().stream()
-                    .filter(DiskSummary::starts)
+                    .filter(disk -> disk.starts() && unapplied.of(disk.pod()).isEmpty())
                     .map(DiskSummary::id)
                     .toList();
             if (config.isQuorum(electing)) {
@@ -288,6 +295,10 @@ public sealed interface RecoveryPlan {
         }
 
         private RecoveryPlan reform(DiskSummary from) {
+            Optional<String> notSkipped = unapplied.refusal(from.pod(), choices.acceptLoss());
+            if (notSkipped.isPresent()) {
+                return refuse(Why.CHOICE_MISSING, notSkipped.get());
+            }
             List<String> losses = new ArrayList<>();
             if (from.seen() > from.restorable()) {
                 losses.add("%s itself has transactions up to %s behind damage (%s), which are lost"
@@ -321,6 +332,7 @@ public sealed interface RecoveryPlan {
                         "%s. %s, or accept the loss with --accept-loss"
                                 .formatted(String.join("; ", losses), otherwise));
             }
+            unapplied.loss(from.pod()).ifPresent(losses::add);
             return new Reform(
                     from,
                     disks.stream().filter(other -> !other.equals(from)).toList(),

@@ -144,9 +144,14 @@ public record MemberReport(
         return adoption.filter(AdoptionReport::isPending).isPresent();
     }
 
-    /** The failure that ended its run before. Empty if it cannot start for that reason, which its cause says. */
+    /** The transactions of its log that keep it from starting. */
+    public Optional<ApplyFailure> failsToStartAt() {
+        return applyFailure.filter(_ -> cause.equals(Optional.of(Cause.TRANSACTION_FAILED)));
+    }
+
+    /** The failure that ended its run before, if it could start again. */
     public Optional<ApplyFailure> restartedAfter() {
-        return applyFailure.filter(_ -> !cause.equals(Optional.of(Cause.TRANSACTION_FAILED)));
+        return applyFailure.filter(_ -> failsToStartAt().isEmpty());
     }
 
     /** E.g. {@code 0x100000000}. */

@@ -13,6 +13,8 @@ import io.arkeeper.core.recovery.DiskReport.Silent;
 import io.arkeeper.core.recovery.RecoveryPlan.Reform;
 import io.arkeeper.core.recovery.RecoveryPlan.Refuse;
 import io.arkeeper.core.recovery.RecoveryPlan.Why;
+import io.arkeeper.core.report.ApplyFailure;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,51 @@ final class RecoveryPlanTest {
 
     private static OperatorChoices lost(String... pods) {
         return new OperatorChoices(Optional.empty(), false, Set.of(pods));
+    }
+
+    @Test
+    void aTransactionThatAllHaveIsSkippedOnlyByItsName() {
+        SortedMap<String, DiskReport> members = new TreeMap<>();
+        Map<String, ApplyFailure> failures = new TreeMap<>();
+        EnsembleConfig config =
+                new Topology("ns", "zk", "zk-headless", "cluster.local", Ports.DEFAULT, 3).wantedConfig();
+        for (int id = 1; id <= 3; id++) {
+            String pod = "zk-" + (id - 1);
+            members.put(
+                    pod,
+                    new DiskReport.Holds(
+                            new DiskSummary(
+                                    new MemberId(id),
+                                    pod,
+                                    true,
+                                    1,
+                                    1,
+                                    9,
+                                    9,
+                                    Optional.empty(),
+                                    Optional.of(config),
+                                    Optional.empty(),
+                                    Optional.empty()),
+                            false));
+            failures.put(pod, new ApplyFailure(Instant.EPOCH, List.of(7L, 8L), "NullPointerException"));
+        }
+        OperatorChoices accepts = new OperatorChoices(Optional.empty(), true, Set.of());
+        RecoveryPlan refused = new RecoveryPlan.Refuse(
+                RecoveryPlan.Why.CHOICE_MISSING,
+                "zk-2 cannot apply transaction 0x7 and 1 later one. To form the ensemble again without them, give"
+                        + " --skip-transaction 0x7 --accept-loss");
+
+        assertThat(RecoveryPlan.of(members, accepts, new Unapplied(failures, Optional.empty())))
+                .isEqualTo(refused);
+        assertThat(RecoveryPlan.of(members, accepts, new Unapplied(failures, Optional.of(8L))))
+                .isEqualTo(refused);
+        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE, new Unapplied(failures, Optional.of(7L))))
+                .isEqualTo(refused);
+        assertThat(RecoveryPlan.of(members, accepts, new Unapplied(failures, Optional.of(7L))))
+                .isInstanceOfSatisfying(RecoveryPlan.Reform.class, reform -> assertThat(reform.losses())
+                        .singleElement()
+                        .asString()
+                        .startsWith("transaction 0x7 and 1 later one"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.database.Zxid;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.NoNodeException;
@@ -19,31 +21,65 @@ import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.Util;
 import org.apache.zookeeper.txn.TxnHeader;
 
-/** Rewrites a database without transactions that cannot be applied. */
+/**
+ * Rewrites a database without transactions that cannot be applied. A file beside the snapshots orders it, because
+ * ZooKeeper's classes may be loaded only after its settings are read.
+ */
 public final class SkippedTransactions {
+
+    private static final String FILE = "skipTransactions"; // the epoch, then the zxids, a line each
 
     private SkippedTransactions() {}
 
     /**
-     * Replaces all snapshots and logs with one snapshot at the end of an epoch. No log leads to that zxid, so other
-     * members get the whole snapshot, and the backup begins a new timeline. It can be repeated after an interruption.
+     * Adds to the order for the next start of the server. The caller has copied the database.
      *
-     * @param files the caller has copied them
      * @param epoch the highest that any member has seen
+     */
+    public static void order(Path snapshots, List<Long> zxids, long epoch) throws IOException {
+        Stream<Long> all =
+                Stream.concat(read(snapshots).stream().skip(1), zxids.stream()).distinct();
+        write(
+                snapshots.resolve(FILE),
+                Stream.concat(Stream.of(epoch), all).map(String::valueOf).collect(Collectors.joining("\n")));
+    }
+
+    private static List<Long> read(Path snapshots) throws IOException {
+        Path file = snapshots.resolve(FILE);
+        return Files.exists(file)
+                ? Files.readAllLines(file).stream().map(Long::valueOf).toList()
+                : List.of();
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        try (OutputStream out = new AtomicFileOutputStream(file.toFile())) {
+            out.write(text.getBytes(UTF_8));
+        }
+    }
+
+    /**
+     * If there is an order, replaces all snapshots and logs with one snapshot at the end of its epoch. No log leads to that
+     * zxid, so other members get the whole snapshot, and the backup begins a new timeline. It can be repeated after an
+     * interruption.
+     *
      * @throws NotApplied if a further transaction fails; nothing is changed then
      */
-    public static void rewrite(DatabaseFiles files, Collection<Long> zxids, long epoch) throws IOException {
-        System.setProperty("zookeeper.extendedTypesEnabled", "true"); // as in every member
+    public static void carryOut(DatabaseFiles files) throws IOException {
+        List<Long> order = read(files.snapshots());
+        if (!order.isEmpty()) {
+            rewrite(files, order.subList(1, order.size()), order.getFirst());
+            Files.delete(files.snapshots().resolve(FILE));
+        }
+    }
+
+    private static void rewrite(DatabaseFiles files, Collection<Long> zxids, long epoch) throws IOException {
         DataTree tree = new DataTree();
         ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
         CheckedReplay replay = new SkippingReplay(files, Set.copyOf(zxids));
         Path snapshot;
         try {
             boolean isWritten = replay.restore(tree, sessions, (header, txn, digest) -> {}) == Zxid.endOf(epoch);
-            try (AtomicFileOutputStream out = new AtomicFileOutputStream(
-                    files.snapshots().resolve("currentEpoch").toFile())) {
-                out.write(Long.toString(epoch).getBytes(UTF_8));
-            }
+            write(files.snapshots().resolve("currentEpoch"), Long.toString(epoch));
             tree.lastProcessedZxid = Zxid.endOf(epoch);
             snapshot = (isWritten ? replay.findMostRecentSnapshot() : replay.save(tree, sessions, true)).toPath();
         } finally {

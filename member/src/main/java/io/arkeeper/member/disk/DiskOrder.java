@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,8 +27,9 @@ public sealed interface DiskOrder {
      * Copy the database, then be the only voter of a new configuration.
      *
      * @param epoch no member has ever agreed to an epoch above this
+     * @param skipped transactions that cannot be applied, and are left out
      */
-    record Reform(String id, Instant at, long epoch) implements DiskOrder {}
+    record Reform(String id, Instant at, long epoch, List<Long> skipped) implements DiskOrder {}
 
     /** The text of the file. */
     default String text() throws IOException {
@@ -39,6 +41,9 @@ public sealed interface DiskOrder {
             case Reform reform -> {
                 fields.put("order", "reform");
                 fields.put("epoch", reform.epoch());
+                if (!reform.skipped().isEmpty()) {
+                    fields.put("skipped", reform.skipped());
+                }
             }
         }
         return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(fields) + "\n";
@@ -55,7 +60,12 @@ public sealed interface DiskOrder {
             return new Resync(id, given);
         }
         if ("reform".equals(fields.get("order")) && fields.get("epoch") instanceof Number epoch) {
-            return new Reform(id, given, epoch.longValue());
+            List<?> skipped = fields.get("skipped") instanceof List<?> listed ? listed : List.of();
+            return new Reform(
+                    id,
+                    given,
+                    epoch.longValue(),
+                    skipped.stream().map(zxid -> ((Number) zxid).longValue()).toList());
         }
         throw new IOException(
                 "its order is '%s', expected resync or reform with an epoch".formatted(fields.get("order")));

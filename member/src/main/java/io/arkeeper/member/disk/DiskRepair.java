@@ -2,6 +2,7 @@ package io.arkeeper.member.disk;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.member.database.SkippedTransactions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -68,6 +69,9 @@ public final class DiskRepair {
             Files.createDirectories(paths.conf());
             long accepted = Math.max(survey.acceptedEpoch(), order.epoch());
             VolumeFiles.replace(paths.acceptedEpoch(), Long.toString(accepted));
+            if (!order.skipped().isEmpty()) {
+                SkippedTransactions.order(paths.snapshots(), order.skipped(), order.epoch());
+            }
             configs.dropProposed();
             entry.takeVote();
             configs.write(config);

@@ -1,6 +1,7 @@
 package io.arkeeper.member.lifecycle;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Verdict;
@@ -12,7 +13,9 @@ import io.arkeeper.core.forming.PeerStatement.Silent;
 import io.arkeeper.core.recovery.Resync;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
+import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.member.Versions;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.database.DatabaseFiles;
 import io.arkeeper.member.database.DatabaseReport;
@@ -176,7 +179,7 @@ public final class Repair {
                         .formatted(member.settings().identity().podName(peer.getKey()))));
     }
 
-    /** @param body JSON: {@code id}, {@code epoch}, and {@code restorable} as the operator saw it */
+    /** @param body JSON: {@code id}, {@code epoch}, and as the operator saw them {@code restorable} and how many transactions to {@code skip} */
     public Verdict recover(String body) throws IOException {
         Map<String, Object> fields;
         try {
@@ -192,6 +195,15 @@ public final class Repair {
         if (member.disk().isEmpty()) {
             return notCheckedYet();
         }
+        List<Long> skipped = member.applyFailure()
+                .filter(_ -> member.status().cause() == Cause.TRANSACTION_FAILED)
+                .map(ApplyFailure::zxids)
+                .orElse(List.of());
+        if (!fields.getOrDefault("skip", 0).equals(skipped.size())) {
+            return Verdict.no(
+                    "it cannot apply %d of its transactions, which the order does not skip; run 'arkeeper recover' of version %s"
+                            .formatted(skipped.size(), Versions.arkeeper()));
+        }
         return adoption()
                 .map(_ -> ADOPTING)
                 .or(() -> servingMember(member.reports()))
@@ -199,7 +211,10 @@ public final class Repair {
                 .or(this::tooManyCopies)
                 .or(this::missingSpace)
                 .orElseGet(() -> {
-                    member.disk().get().orders().give(new DiskOrder.Reform(id, Instant.now(), epoch.longValue()));
+                    member.disk()
+                            .get()
+                            .orders()
+                            .give(new DiskOrder.Reform(id, Instant.now(), epoch.longValue(), skipped));
                     return Verdict.yes("copies its database, then forms the ensemble again");
                 });
     }

@@ -17,6 +17,7 @@ import io.arkeeper.member.connection.ProcessContext;
 import io.arkeeper.member.database.DatabaseFiles;
 import io.arkeeper.member.database.NotApplied;
 import io.arkeeper.member.database.ServerFailures;
+import io.arkeeper.member.database.SkippedTransactions;
 import io.arkeeper.member.metrics.Metrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -135,10 +136,12 @@ public final class EmbeddedServer {
         ProviderRegistry.initialize(); // with those of this file, whatever was asked for in this process before
         ClientAnswerMemory.limitMultiRead();
         Loop purge = new Loop("purge", config.purgePeriod(), () -> purge(config));
-        if (purges && config.purgePeriod().isPositive()) {
-            purge.start();
-        }
+
         try {
+            SkippedTransactions.carryOut(files(config));
+            if (purges && config.purgePeriod().isPositive()) {
+                purge.start();
+            }
             main.runFromConfig(config);
         } catch (BindException e) {
             throw new MemberFailure(
@@ -149,7 +152,7 @@ public final class EmbeddedServer {
         } catch (IOException | AdminServerException e) {
             throw new MemberFailure(MemberExit.UNEXPECTED, "the server could not start (%s)".formatted(e), e);
         } catch (NotApplied e) {
-            peer.clearDatabase(); // the process stays
+            Optional.ofNullable(peer).ifPresent(GuardedPeer::clearDatabase); // the process stays
             throw notApplied(e);
         } catch (RuntimeException e) {
             boolean loading = peer != null && !peer.isAlive();

@@ -29,7 +29,7 @@ final class DiskRepairTest {
             new Topology("test", "zk", "zk-headless", "cluster.local", Ports.DEFAULT, 3).initialConfig();
     private static final EnsembleId ENSEMBLE = new EnsembleId("00000000000000f1");
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
-    private static final DiskOrder.Reform REFORM = new DiskOrder.Reform("first", AT, 7);
+    private static final DiskOrder.Reform REFORM = new DiskOrder.Reform("first", AT, 7, List.of());
 
     @TempDir
     private Path root;
@@ -269,7 +269,7 @@ final class DiskRepairTest {
             disk.repair().reform(SELF, REFORM, alone());
             write("log/version-2/log.100000001", "changed since");
 
-            disk.repair().reform(SELF, new DiskOrder.Reform("second", AT, 9), alone());
+            disk.repair().reform(SELF, new DiskOrder.Reform("second", AT, 9, List.of()), alone());
 
             assertThat(below("backup")).containsEntry("log/version-2/log.100000001", "changed since");
             assertThat(below("backup-1")).containsEntry("log/version-2/log.100000001", "L");

@@ -1,4 +1,5 @@
 package io.arkeeper.member.testing;
+import org.apache.zookeeper.Watcher;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,10 @@ public final class FailingWatches extends WatchManager {
         return "zooCfg.watchManagerName=%s\nzooCfg.failsWhile=%s\n".formatted(FailingWatches.class.getName(), file);
     }
 
-    @Override
+    /** ZooKeeper answers a read's exception with an error, but not an {@link Error}. */
+ @Override public boolean addWatch(String path, Watcher watcher) { if (path.equals(PATH)) { throw new AssertionError("planted"); } return super.addWatch(path, watcher); }
+
+ @Override
     public WatcherOrBitSet triggerWatch(String path, EventType type, long zxid, List<ACL> acl, WatcherOrBitSet others) {
         if (path.equals(PATH) && Files.exists(Path.of(System.getProperty("zookeeper.failsWhile")))) {
             throw new IllegalStateException("planted at " + path);

@@ -126,11 +126,16 @@ final class DoctorTest {
                         "myzk-zookeeper-0: the certificate expires in 9 days, at 2027-01-01T00:00:00Z; renew it.");
     }
 
-    @Test void aMemberThatHasFailedToApplyATransaction() {
- assertThat(examine(Snapshots.of(3).member(0, Views.afterApplyFailure(Views.follows(1, 3))))).extracting(Finding::sentence)
- .containsExactly("myzk-zookeeper-0: its thread for applying transactions died in transaction 0x100000002 at" + " 1970-01-01T00:00:00Z (NullPointerException)."); }
+    @Test
+    void aMemberThatHasFailedToApplyATransaction() {
+        assertThat(examine(Snapshots.of(3).member(0, Views.afterApplyFailure(Views.follows(1, 3)))))
+                .extracting(Finding::sentence)
+                .containsExactly(
+                        "myzk-zookeeper-0: its thread for applying transactions died in transaction 0x100000002 at"
+                                + " 1970-01-01T00:00:00Z (NullPointerException).");
+    }
 
- @Test
+    @Test
     void clocksThatAreApart() {
         MemberReport behind = Views.at(Views.follows(1, 3), Snapshots.NOW.minusSeconds(6));
 

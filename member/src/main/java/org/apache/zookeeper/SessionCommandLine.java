@@ -74,12 +74,12 @@ public final class SessionCommandLine extends ZooKeeperMain {
         return process();
     }
 
-    /** Runs a command per line until the input ends, the line is {@code quit} or the session is lost. */
+    /** Runs a command per line until the input ends, the line is {@code quit} or {@code exit}, or the session is lost. */
     public Outcome execute(BufferedReader lines, Runnable prompt) throws IOException, InterruptedException {
         while (true) {
             prompt.run();
             String line = lines.readLine();
-            if (line == null || line.strip().equals("quit")) {
+            if (line == null || List.of("quit", "exit").contains(line.strip())) {
                 return Outcome.DONE;
             }
             if (line.isBlank()) {

@@ -1,7 +1,4 @@
 package io.arkeeper.member;
-import org.apache.zookeeper.proto.ExistsRequest;
-import org.apache.zookeeper.ZooDefs.OpCode;
-import io.arkeeper.member.testing.RawSession;
 
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
@@ -15,6 +12,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.testing.FailingWatches;
 import io.arkeeper.member.testing.MemberProcess;
+import io.arkeeper.member.testing.RawSession;
 import io.arkeeper.member.testing.TestNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +20,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException.ConnectionLossException;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.proto.ExistsRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZooKeeper fails in the middle of a transaction. */
 final class ApplyFailureIT {
@@ -47,10 +49,14 @@ final class ApplyFailureIT {
         return MemberReport.fromMap(JSON.std.mapFrom(member.report()));
     }
 
-    @BeforeEach void plant() throws IOException { TestNames.lead("127.0.77.1"); bug = Files.createFile(root.resolve("bug")); }
+    @BeforeEach
+    void plant() throws IOException {
+        TestNames.lead("127.0.77.1");
+        bug = Files.createFile(root.resolve("bug"));
+    }
 
- /** The member ends at once. */
- private void failATransaction() throws Exception {
+    /** The member ends at once. */
+    private void failATransaction() throws Exception {
         try (MemberProcess member = start().awaitReady();
                 ZooKeeper client = new ZooKeeper(member.clients(), 10_000, event -> {})) {
             assertThat(member.metric(METRIC)).isZero();
@@ -67,16 +73,22 @@ final class ApplyFailureIT {
         }
     }
 
-    @Test void aMemberWhoseThreadDiesInAReadEnds() throws Exception {
- try (MemberProcess member = start().awaitReady(); RawSession session = new RawSession(member.clients())) {
- session.send(OpCode.exists, new ExistsRequest(FailingWatches.PATH, true));
+    @ParameterizedTest
+    @ValueSource(strings = {FailingWatches.PATH, FailingWatches.HALTS})
+    void aMemberWhoseThreadDiesInAReadEnds(String path) throws Exception {
+        try (MemberProcess member = start().awaitReady();
+                RawSession session = new RawSession(member.clients())) {
+            session.send(OpCode.exists, new ExistsRequest(path, true));
 
- assertThat(member.exitCode()).isEqualTo(1);
- assertThat(member.log()).contains("its thread for applying transactions died at"); } }
+            assertThat(member.exitCode()).isEqualTo(1);
+            assertThat(member.log()).contains("its thread for applying transactions died at");
+        }
+    }
 
- @Test
+    @Test
     void aMemberThatLoadsItsDataAgainReportsTheFailureUntilACleanRestart() throws Exception {
-        failATransaction(); Files.delete(bug);
+        failATransaction();
+        Files.delete(bug);
 
         try (MemberProcess member = start().awaitReady();
                 ZooKeeper client = new ZooKeeper(member.clients(), 10_000, event -> {})) {
@@ -92,7 +104,8 @@ final class ApplyFailureIT {
     }
 
     @Test
-    void aMemberThatFailsAgainAtItsStartStaysAndNamesTheTransaction() throws Exception { failATransaction();
+    void aMemberThatFailsAgainAtItsStartStaysAndNamesTheTransaction() throws Exception {
+        failATransaction();
 
         try (MemberProcess member = start()) {
             await().atMost(Duration.ofSeconds(60))

@@ -53,7 +53,10 @@ final class UnappliedTransactionST {
     void whenAllMembersHaveIt_recoverSkipsItAndKeepsTheRest() throws Exception {
         shell.up("");
         shell.run("arkeeper zk -- create /before 1; arkeeper backup now");
-        List<DatabaseFiles> volumes = new ArrayList<>(); for (MemberReport member : shell.members()) { volumes.add(VolumeLayout.of(Path.of(member.disk().path()), Optional.empty())); }
+        List<DatabaseFiles> volumes = new ArrayList<>();
+        for (MemberReport member : shell.members()) {
+            volumes.add(VolumeLayout.of(Path.of(member.disk().path()), Optional.empty()));
+        }
         shell.run("arkeeper down");
         long last = 0;
         for (DatabaseFiles files : volumes) {

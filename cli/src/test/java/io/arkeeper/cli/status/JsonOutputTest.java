@@ -31,7 +31,7 @@ final class JsonOutputTest {
         StatusReport inCluster = new ClusterStatus(Snapshots.of(5)
                         .votersAsked(7)
                         .leaderSays("wait", "waiting", "the StatefulSet wants 7")
-                        .member(0, Views.withTls(Views.follows(1, 5), tls))
+                        .member(0, Views.afterApplyFailure(Views.withTls(Views.follows(1, 5), tls)))
                         .member(1, Views.says(2, 5, Cause.ELECTING, "looking for a leader"))
                         .pod(2, pod -> Snapshots.ended(pod, 137, "OOMKilled", 1))
                         .silent(3)

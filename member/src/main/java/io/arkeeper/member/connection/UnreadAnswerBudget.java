@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -25,7 +24,7 @@ public final class UnreadAnswerBudget {
     private final long most;
     private final AtomicLong bytes = new AtomicLong();
     private final Set<Share> shares = ConcurrentHashMap.newKeySet();
-    private final Map<byte[], Integer> users = new IdentityHashMap<>(); // guarded by itself
+    private final IdentityHashMap<byte[], Integer> users = new IdentityHashMap<>(); // guarded by itself
 
     /** @param most bytes, of all connections together; one more answer may exceed it */
     public UnreadAnswerBudget(long most) {
@@ -87,7 +86,7 @@ public final class UnreadAnswerBudget {
             Optional<byte[]> shared = Optional.empty();
             for (ByteBuffer part : parts) {
                 bytes += part.capacity();
-                if (part.hasArray() && part.capacity() >= SHARED_FROM) {
+                if (part.hasArray() && part.arrayOffset() == 0 && part.capacity() >= SHARED_FROM) {
                     shared = Optional.of(part.array());
                 }
             }

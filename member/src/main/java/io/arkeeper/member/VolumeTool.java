@@ -2,11 +2,10 @@ package io.arkeeper.member;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.MemberExit;
-import io.arkeeper.core.database.DatabaseState;
+import io.arkeeper.core.adopt.OldReading;
+import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.database.DatabaseFiles;
-import io.arkeeper.member.database.DatabaseReport;
 import io.arkeeper.member.database.DatabaseSearch;
-import io.arkeeper.member.database.FirstSnapshot;
 import io.arkeeper.member.disk.DiskFailures;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.VolumeTakeover;
@@ -27,20 +26,27 @@ import java.util.stream.Stream;
  * What {@code arkeeper adopt --volumes} runs in a pod that mounts the volumes of one old server:
  *
  * <pre>
- *   VolumeTool REPORT inspect   OLD[,OLD...]
- *   VolumeTool REPORT take-over DATA[,LOG]
+ *   VolumeTool REPORT inspect   OLD[,OLD...]            [FACT...]
+ *   VolumeTool REPORT take-over DATA[,LOG]              [FACT...]
  *   VolumeTool REPORT give-back DATA[,LOG]
- *   VolumeTool REPORT copy      OLD[,OLD...] DATA[,LOG]
+ *   VolumeTool REPORT copy      OLD[,OLD...] DATA[,LOG] [FACT...]
  *   VolumeTool REPORT nothing
  * </pre>
+ *
+ * <p>The facts are {@code snapshots=DIRECTORY} and {@code logs=DIRECTORY}, without which the volumes are searched, and
+ * {@code had=READING}, with which {@code inspect} compares the data.
  *
  * <p>It writes a JSON object, or the reason of its failure, to the file REPORT: the container's termination message.
  */
 public final class VolumeTool {
 
+    /** The command refuses an image whose tool would ignore the facts. */
+    private static final int VERSION = 2;
+
     private VolumeTool() {}
 
     public static void main(String[] arguments) throws IOException {
+        System.setProperty("jute.maxbuffer", Integer.toString(1 << 28)); // whatever the old servers allowed
         Logging.configure(LogLevel.ERROR, LogFormat.TEXT);
         Path report = Path.of(arguments[0]);
         try {
@@ -53,69 +59,81 @@ public final class VolumeTool {
     }
 
     static Map<String, Object> run(List<String> arguments) {
+        Map<String, Object> report = new LinkedHashMap<>(Map.of("version", VERSION));
         if (arguments.equals(List.of("nothing"))) {
-            return Map.of();
+            return report;
         }
         List<Path> source = volumes(arguments.get(1));
-        List<Path> target = volumes(arguments.getLast());
+        Optional<DatabaseFiles> named = fact("snapshots", arguments)
+                .map(snapshots -> new DatabaseFiles(
+                        Path.of(snapshots), Path.of(fact("logs", arguments).orElseThrow())));
+        Optional<OldReading> had = fact("had", arguments).map(OldReading::fromText);
         try {
-            return switch (arguments.getFirst()) {
-                case "inspect" -> inspect(source);
-                case "take-over" -> change(target, VolumeTakeover::takeOver);
-                case "give-back" -> change(target, VolumeTakeover::giveBack);
-                case "copy" -> {
-                    DatabaseFiles files = DatabaseSearch.on(source).orElseThrow();
-                    yield change(target, takeover -> takeover.copy(files));
-                }
-                default -> throw new IllegalArgumentException("unknown action " + arguments.getFirst());
-            };
+            report.putAll(
+                    switch (arguments.getFirst()) {
+                        case "inspect" -> inspect(source, named, had);
+                        case "take-over" -> fill(source, takeover -> takeover.takeOver(named));
+                        case "give-back" -> giveBack(source);
+                        case "copy" -> {
+                            DatabaseFiles files = named.isPresent()
+                                    ? named.get()
+                                    : DatabaseSearch.on(source).orElseThrow();
+                            yield fill(volumes(arguments.get(2)), takeover -> takeover.copy(files));
+                        }
+                        default -> throw new IllegalArgumentException("unknown action " + arguments.getFirst());
+                    });
+            return report;
         } catch (IOException e) {
             throw DiskFailures.of(source.getFirst(), e);
         }
+    }
+
+    private static Optional<String> fact(String name, List<String> arguments) {
+        return arguments.stream()
+                .filter(argument -> argument.startsWith(name + "="))
+                .map(argument -> argument.substring(name.length() + 1))
+                .findFirst();
     }
 
     private static List<Path> volumes(String list) {
         return Stream.of(list.split(",")).map(Path::of).toList();
     }
 
-    private static Map<String, Object> change(List<Path> volumes, Consumer<VolumeTakeover> change) throws IOException {
-        try (MemberDisk disk =
-                MemberDisk.open(volumes.getFirst(), volumes.stream().skip(1).findFirst())) {
+    private static MemberDisk open(List<Path> volumes) {
+        return MemberDisk.open(volumes.getFirst(), volumes.stream().skip(1).findFirst());
+    }
+
+    private static Map<String, Object> fill(List<Path> volumes, Consumer<VolumeTakeover> change) throws IOException {
+        try (MemberDisk disk = open(volumes)) {
             change.accept(disk.takeover());
+            DatabaseFiles own =
+                    new DatabaseFiles(disk.paths().snapshots(), disk.paths().logs());
+            return new VolumeInspection(volumes, own, Optional.empty()).report(true);
         }
-        return inspect(volumes);
     }
 
-    private static Map<String, Object> inspect(List<Path> volumes) throws IOException {
-        Optional<DatabaseFiles> found = DatabaseSearch.on(volumes);
-        if (found.isEmpty()) {
-            return Map.of("sentence", "There is no database here.");
+    private static Map<String, Object> giveBack(List<Path> volumes) throws IOException {
+        try (MemberDisk disk = open(volumes)) {
+            Optional<DatabaseFiles> earlier = disk.takeover().giveBack();
+            return Map.of(
+                    "sentence",
+                    earlier.isEmpty()
+                            ? "Its files are where the old server had them."
+                            : "Its files are back in their places, up to zxid %s."
+                                    .formatted(Zxid.text(earlier.get().read().restorable())));
         }
-        DatabaseFiles files = found.get();
-        DatabaseState state = FirstSnapshot.assumedIn(files.read());
-        String damage = state.firstDamage().map(finding -> finding + ". ").orElse("");
-        Map<String, Object> report = new LinkedHashMap<>();
-        report.put("sentence", damage + new DatabaseReport(state).sentence());
-        report.put("usable", state.starts() && state.seen() <= state.restorable());
-        report.put("zxid", state.restorable());
-        report.put("snapshotVolume", indexOf(files.snapshots(), volumes));
-        if (!state.logs().isEmpty()) {
-            report.put("logVolume", indexOf(files.logs(), volumes));
-        }
-        report.put("writable", isWritable(files.snapshots(), volumes) && isWritable(files.logs(), volumes));
-        report.put("ofMember", volumes.stream().anyMatch(volume -> Files.exists(volume.resolve("member.json"))));
-        return report;
     }
 
-    private static int indexOf(Path directory, List<Path> volumes) {
-        return volumes.indexOf(
-                volumes.stream().filter(directory::startsWith).findFirst().orElseThrow());
-    }
-
-    /** Some kinds of volume ignore {@code fsGroup}, so their files still belong to the old server's user. */
-    private static boolean isWritable(Path directory, List<Path> volumes) {
-        Path volume = volumes.get(indexOf(directory, volumes));
-        return Stream.iterate(directory, path -> path.startsWith(volume), Path::getParent)
-                .allMatch(Files::isWritable);
+    private static Map<String, Object> inspect(
+            List<Path> volumes, Optional<DatabaseFiles> named, Optional<OldReading> had) throws IOException {
+        Optional<DatabaseFiles> found;
+        try {
+            found = named.isPresent() ? named : DatabaseSearch.on(volumes);
+        } catch (MemberFailure e) {
+            return Map.of("sentence", e.getMessage(), "ambiguous", true);
+        }
+        return found.isEmpty()
+                ? Map.of("sentence", "There is no database here.")
+                : new VolumeInspection(volumes, found.get(), had).report(named.isPresent());
     }
 }

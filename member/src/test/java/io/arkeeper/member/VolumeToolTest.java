@@ -2,7 +2,9 @@ package io.arkeeper.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.arkeeper.core.adopt.OldReading;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,11 +23,13 @@ import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.TxnDigest;
 import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The volumes of other charts, with files that ZooKeeper's own classes wrote. */
 final class VolumeToolTest {
@@ -117,7 +121,84 @@ final class VolumeToolTest {
         assertThat(run("inspect", volumes)).containsEntry("usable", true);
 
         write("old/data/version-2/snapshot.0", "left by version 1 of the chart");
+        assertThat(run("inspect", volumes)).containsEntry("ambiguous", true).doesNotContainKey("usable");
         assertThatThrownBy(() -> run("take-over", volumes)).hasMessageContaining("both hold snapshot.*");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"old/datalog", "old/a/b/c/d/e/log", "old-log/txn"})
+    void aLogInAUsualPlaceIsNotTaken_whileAnotherFolderHasNewerTransactions(String newer) throws IOException {
+        server("old/data", "old/data/log");
+        log(newer, "/kept", "/later");
+        String volumes = root + "/old," + Files.createDirectories(root.resolve("old-log"));
+        Map<String, Integer> before = files();
+
+        assertThat(run("inspect", volumes))
+                .doesNotContainKey("usable")
+                .extractingByKey("sentence", STRING)
+                .contains(newer + "/version-2 holds transactions up to 0x100000002");
+        assertThatThrownBy(() -> run("copy", volumes, root + "/new")).hasMessageContaining(newer);
+        assertThat(files()).isEqualTo(before);
+    }
+
+    /** The last two are where a member has its own files. */
+    @ParameterizedTest
+    @ValueSource(strings = {"old/data/log", "old/log", "old/data"})
+    void theFoldersThatTheServerNamedCount_andStaleFilesComeBackWithThem(String stale) throws IOException {
+        String volumes = server("old/data", stale);
+        server("old/snap", "old/unused");
+        log("old/datalog", "/kept", "/later");
+        Map<String, Integer> before = files();
+        String snapshots = "snapshots=" + root + "/old/snap/version-2";
+        String logs = "logs=" + root + "/old/datalog/version-2";
+
+        assertThat(run("copy", volumes, root + "/new", snapshots, logs)).containsEntry("zxid", ZXID + 1);
+        before.putAll(files());
+        assertThat(run("take-over", volumes, snapshots, logs))
+                .containsEntry("zxid", ZXID + 1)
+                .containsEntry("znodes", 7L);
+        assertThat(root.resolve("old/data/version-2")).isDirectoryNotContaining("glob:**/log.*");
+
+        run("give-back", volumes);
+        run("give-back", volumes);
+        assertThat(files()).isEqualTo(before);
+    }
+
+    /** The log makes 6, 7 and 8 znodes. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            0x100000003, 8, true,  false, agrees with its server
+            0x100000001, 6, true,  false, agrees with its server
+            0x100000001, 2, false, false, has the zxid of its server
+            0x100000003, 9, false, true,  DIFFERS from its server
+            0x100000004, 8, false, true,  DIFFERS from its server
+            0x200000000, 8, false, true,  DIFFERS from its server
+            """)
+    void theDataAreComparedWithWhatTheServerReported(
+            long zxid, long znodes, boolean compared, boolean differs, String sentence) throws IOException {
+        String volumes = server("old/data", "old/log");
+        log("old/log", "/kept", "/second", "/third");
+
+        assertThat(run("inspect", volumes, "had=" + new OldReading(zxid, zxid, znodes, "leader", 9).text()))
+                .containsAllEntriesOf(Map.of("compared", compared, "differs", differs))
+                .extractingByKey("sentence", STRING)
+                .contains(sentence);
+    }
+
+    @Test
+    void aSnapshotOfOtherDataFailsTheDigest_andNothingIsCalledSafeWithoutAComparison() throws Exception {
+        String volumes = server("old/data", "old/log");
+        log("old/log", true, "/kept");
+        assertThat(run("inspect", volumes))
+                .containsAllEntriesOf(Map.of("compared", false, "differs", false))
+                .containsEntry(
+                        "sentence", "It ends with zxid 0x100000001 and 6 znodes, and has the old leader's digest.");
+
+        DataTree other = new DataTree();
+        other.createNode("/foreign", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0, 1, 1, 1);
+        snapshot("old/data", other);
+
+        assertThat(run("inspect", volumes)).containsEntry("differs", true);
     }
 
     private static Map<String, Object> run(String... arguments) {
@@ -128,19 +209,39 @@ final class VolumeToolTest {
         write(data + "/myid", "11\n");
         write(data + "/version-2/acceptedEpoch", "1");
         write(data + "/version-2/currentEpoch", "1");
+        snapshot(data, new DataTree());
+        log(log, "/kept");
+        return root + "/old" + (log.equals("old-log") ? "," + root + "/old-log" : "");
+    }
+
+    private void snapshot(String data, DataTree tree) throws IOException {
         Path snapshot = root.resolve(data + "/version-2/snapshot.0");
-        new FileSnap(snapshot.getParent().toFile()).serialize(new DataTree(), Map.of(), snapshot.toFile(), false);
-        Path logs = Files.createDirectories(root.resolve(log + "/version-2"));
+        new FileSnap(snapshot.getParent().toFile()).serialize(tree, Map.of(), snapshot.toFile(), false);
+    }
+
+    private void log(String directory, String... created) throws IOException {
+        log(directory, false, created);
+    }
+
+    private void log(String directory, boolean withDigests, String... created) throws IOException {
+        Path logs = Files.createDirectories(root.resolve(directory + "/version-2"));
+        DataTree leader = new DataTree();
         try (FileTxnLog writer = new FileTxnLog(logs.toFile())) {
-            TxnHeader header = new TxnHeader(1, 1, ZXID, 1, ZooDefs.OpCode.create);
-            CreateTxn create = new CreateTxn("/kept", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, false, 1);
-            writer.append(new Request(1, 1, header.getType(), header, create, ZXID));
+            for (int i = 0; i < created.length; i++) {
+                TxnHeader header = new TxnHeader(1, 1, ZXID + i, 1, ZooDefs.OpCode.create);
+                CreateTxn create = new CreateTxn(created[i], new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, false, i + 1);
+                Request request = new Request(1, 1, header.getType(), header, create, ZXID + i);
+                leader.processTxn(header, create);
+                if (withDigests) {
+                    request.setTxnDigest(new TxnDigest(2, leader.getTreeDigest()));
+                }
+                writer.append(request);
+            }
             writer.commit();
         }
         try (FileChannel padded = FileChannel.open(logs.resolve("log.100000001"), StandardOpenOption.WRITE)) {
             padded.truncate(4096);
         }
-        return root + "/old" + (log.equals("old-log") ? "," + root + "/old-log" : "");
     }
 
     private void assertLoads(String data, String log) throws IOException {
@@ -164,7 +265,7 @@ final class VolumeToolTest {
                 contents.put(root.relativize(file).toString(), Arrays.hashCode(Files.readAllBytes(file)));
             }
         }
-        contents.remove("old/member.lock");
+        contents.keySet().removeIf(file -> file.endsWith("member.lock"));
         return contents;
     }
 }

@@ -55,7 +55,7 @@ final class AdoptST {
                             || state.oldLeader().isEmpty());
             test.old.stop(test.old.ids());
 
-            assertThat(ended(adopt, 0)).contains("httpPort is 18080");
+            assertThat(ended(adopt, 0)).contains("httpPort is 18080").containsPattern("compared: |later writes kept");
             test.assertNothingLost();
             assertThat(test.moved.instance().pods()).allMatch(pod -> pod.restarts() == 0);
             assertThat(test.old.log(1)).content().doesNotContain("Invalid configuration", "Backward compatibility");
@@ -90,7 +90,7 @@ final class AdoptST {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.9.3"})
+    @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.9.3", "3.10.0"})
     void adoptsKilledServers(String version) throws Exception {
         try (TestAdoption test = new TestAdoption(root, version)) {
             SessionWriter direct = test.startOld();
@@ -271,6 +271,31 @@ final class AdoptST {
             through.moveTo(test.old.clients(1));
             through.awaitMore();
             direct.awaitMore();
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"3.4.14", "3.9.3", "3.10.0"})
+    void membersAreComparedWithTheOldLeader_andAnAbortKeepsTheOnlyCopy(String version) throws Exception {
+        try (TestAdoption test = new TestAdoption(root, version)) {
+            test.old.start(test.old.ids());
+            try (ZooKeeper client = CheckedWrites.connect(test.old.clients(1))) {
+                client.create("/old", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            String followed = ended(test.adopt("--follow-only", "--set", "servers=1"), 0);
+            test.old.kill(test.old.ids());
+            test.moved.awaitState(
+                    "the old servers have stopped", state -> state.old().isStopped());
+
+            assertThat(ended(test.moved.command("adopt", "--local", "--abort"), 11))
+                    .contains("the only copy");
+
+            assertThat(followed)
+                    .containsPattern("each member agrees with the old leader's zxid 0x\\w+ and %d znodes"
+                            .formatted(version.startsWith("3.4") ? 5 : 6));
+            ended(test.adopt(), 0);
+            assertThat(ended(test.moved.command("zk", "--", "ls", "/"), 0)).contains("[old, zookeeper]");
         }
     }
 

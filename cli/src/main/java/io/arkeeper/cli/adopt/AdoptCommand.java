@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
             "7:a port, the state directory or this operating system cannot be used",
             "8:a member ended with a failure that a restart will not fix",
             "10:the members did not follow or switch in time",
-            "11:not switched, because writes could be lost",
+            "11:not switched or not undone, because writes could be lost",
             "14:the cluster does not answer, or refuses a request",
             "15:the cluster rejects the credentials, or a right is missing",
             "16:a check of the cluster, the old ensemble or its volumes failed"
@@ -82,12 +82,13 @@ public final class AdoptCommand implements Callable<Integer> {
     @Option(
             names = "--abort",
             description =
-                    "Before the switch: remove the new members and their copy of the data. After 'uninstall': restore OLD.")
+                    "Go back to the old servers. Before the switch this deletes the members' copy of the data; after it, their claims stay.")
     boolean abort;
 
     @Option(
             names = "--accept-loss",
-            description = "Switch although no member saw the old servers stop. Their last writes may be lost.")
+            description =
+                    "Switch although no member saw the old servers stop, or the data differ from theirs. With --abort: remove members that have switched; the old servers lack their writes.")
     boolean acceptLoss;
 
     @Option(
@@ -114,7 +115,8 @@ public final class AdoptCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         refuse(timeoutSeconds < 1, "--timeout must be at least 1 second");
-        refuse(abort && (followOnly || acceptLoss), "--abort cannot be combined with --follow-only or --accept-loss");
+        refuse(abort && followOnly, "--abort cannot be combined with --follow-only");
+        refuse(abort && acceptLoss && local, "--local --abort works only before the switch; leave --accept-loss out");
         if (!local) {
             return inCluster(spec.commandLine().getOut());
         }

@@ -8,6 +8,7 @@ import io.arkeeper.cli.terminal.StepLog;
 import io.arkeeper.cli.terminal.Stopwatch;
 import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldReading;
 import io.arkeeper.core.adopt.SwitchPlanner;
 import io.arkeeper.core.adopt.SwitchPlanner.OldEnd;
 import io.arkeeper.core.adopt.SwitchStep;
@@ -35,6 +36,13 @@ import java.util.function.Consumer;
 public final class Adoption {
     private static final Duration LOOK = Duration.ofMillis(50); // clients wait meanwhile during the switch
     private static final Duration LOOK_WHILE_OLD_SERVES = Duration.ofMillis(150);
+
+    private static final Duration LONGEST_SEARCH = Duration.ofSeconds(30); // of members for an old leader that runs
+
+    /** Asks an old server about its data. */
+    public interface OldServerReader {
+        Optional<OldReading> read(long id);
+    }
 
     private final NewVoters voters;
     private final StepLog stepLog;
@@ -79,7 +87,10 @@ public final class Adoption {
             }
             if (!giveOrder(state, order)) {
                 if (state.problem().isPresent()) {
-                    throw new CommandFailure(ExitCode.BAD_INPUT, state.problem().get());
+                    throw new CommandFailure(
+                            ExitCode.BAD_INPUT,
+                            state.problem().get(),
+                            "the new members stay: run the command again once that is fixed, or remove them with --abort");
                 }
                 if (state.allFollow()) {
                     state.pods()
@@ -125,6 +136,35 @@ public final class Adoption {
                         member.znodes().orElse(0L),
                         member.zxid().orElse("none"),
                         old.lagMillis().orElseThrow());
+    }
+
+    /**
+     * Compares the members, which follow, with the old leader.
+     *
+     * @throws CommandFailure if they differ, and the user has not accepted that
+     */
+    public void compare(OldServerReader old, boolean acceptLoss) throws InterruptedException {
+        LiveComparison.Result result = new LiveComparison(this::state, old, LOOK_WHILE_OLD_SERVES).run();
+        if (result.differs() && !acceptLoss) {
+            throw new CommandFailure(
+                    ExitCode.NOT_VERIFIED,
+                    result.sentence(),
+                    "the old servers still serve. Begin anew after --abort, or add --accept-loss to switch to the members' data");
+        }
+        stepLog.tell((result.differs() ? "warning: " : "") + result.sentence());
+    }
+
+    /** Whether the members see that the old ensemble serves. Members that have just started get time for that. */
+    public boolean oldServes() throws InterruptedException {
+        Stopwatch waiting = Stopwatch.sinceNow();
+        AdoptionState state = state();
+        while (!state.oldServes()
+                && !state.old().isStopped()
+                && waiting.elapsed().compareTo(LONGEST_SEARCH) < 0) {
+            Thread.sleep(LOOK_WHILE_OLD_SERVES);
+            state = state();
+        }
+        return state.oldServes();
     }
 
     /** Switches after the caller has stopped a majority of the old servers for good. Returns after a write. */
@@ -220,12 +260,12 @@ public final class Adoption {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
                     "the members are an ensemble of their own, with writes that no"
-                            + " old server has; --abort works only before the switch. Nothing was changed");
+                            + " old server has; --abort works only before the switch. The members keep their data");
         }
         if (!state.isBeforeSwitch()) {
             throw new CommandFailure(
                     ExitCode.TOO_LATE,
-                    "no answer from %s, which may have switched; try again. Nothing was changed"
+                    "no answer from %s, which may have switched; try again. The members keep their data"
                             .formatted(String.join(", ", state.unknown())));
         }
     }

@@ -39,6 +39,7 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
             boolean follows = adoption.follow(order);
             if (follows) {
                 local.directory().adopted().writeServers(order.servers());
+                adoption.compare(id -> old.ask(id, settings), request.acceptLoss());
                 showHowToSwitch(adoption.state().oldLeader());
             }
             if (request.followOnly()) {
@@ -90,14 +91,28 @@ record LocalAdoption(CliContext cli, AdoptRequest request, PrintWriter out) {
             out.println("Starting the members, to see whether they have switched.");
             local.startAsBefore();
         }
+        boolean hadData;
         try (MemberClient members = MemberClients.local(cli, request.name())) {
             Adoption adoption = new Adoption(members, new StepLog(out), request.timeout(), local::requireAlive);
             adoption.awaitPhases();
             adoption.requireUndoable();
+            hadData = adoption.state().anyHoldsData()
+                    || local.directory().adopted().servers().isPresent();
+            if (hadData && !adoption.oldServes()) {
+                throw new CommandFailure(
+                        ExitCode.NOT_VERIFIED,
+                        ("the old ensemble does not serve, so the members may have the only copy of its data. Start the old"
+                                        + " servers and run this again, or complete the switch without --abort. '%s"
+                                        + " --delete-data' deletes the copy nevertheless")
+                                .formatted(line("down")));
+            }
         }
         DownCommand.stop(local.instance().orElseThrow(), local.directory(), out);
         local.directory().delete();
-        out.println("Its copy of the data is deleted. The old servers have every write.");
+        out.println(
+                hadData
+                        ? "Its copy of the data is deleted. The old servers have every write."
+                        : "It had no data yet, and is deleted.");
         return ExitCode.OK;
     }
 

@@ -1,10 +1,13 @@
 package io.arkeeper.cli.adopt;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.bundle.TextFile;
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldReading;
 import io.arkeeper.core.adopt.OldServer;
 import io.arkeeper.core.adopt.OldServers;
 import io.arkeeper.core.adopt.OldSettings;
@@ -23,12 +26,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The options that describe old servers outside of Kubernetes. */
 public final class OldServerOptions {
     private static final int CONNECT_MILLIS = 2000;
+    private static final int ANSWER_MILLIS = 5000;
+    private static final int LONGEST_ANSWER = 4096;
+    private static final int USUAL_CLIENT_PORT = 2181;
+    private static final int HIGHEST_PORT = 65535;
 
     @Option(
             names = "--servers",
@@ -66,6 +74,9 @@ public final class OldServerOptions {
     public FollowOrder orderByName(OldSettings settings) {
         OldServers old = OldServers.parse(servers.orElseThrow(
                 () -> new InvalidSetting("the old servers are missing; add --servers \"1=HOST:2888:3888,2=…,3=…\"")));
+        settings.obstacle().ifPresent(obstacle -> {
+            throw new InvalidSetting(obstacle + ". Nothing was changed");
+        });
         return new FollowOrder(old, OldCredentialFiles.read(settings, this::read), Map.of());
     }
 
@@ -76,6 +87,45 @@ public final class OldServerOptions {
         order.servers().all().forEach(server -> address(server.host())
                 .ifPresent(found -> addresses.put(server.host(), found)));
         return new FollowOrder(order.servers(), order.credentials(), addresses);
+    }
+
+    /** Where a server takes clients: as its entry in the list says, or the configuration, or at the usual port. */
+    public InetSocketAddress clientAddress(long id, OldSettings settings) {
+        String list = servers.orElseThrow();
+        String host = OldServers.parse(list).all().stream()
+                .filter(server -> server.id() == id)
+                .findFirst()
+                .orElseThrow()
+                .host();
+        int port = Pattern.compile("(?<![0-9])" + id + "\\s*=\\s*([^\\s,，]+)")
+                .matcher(list)
+                .results()
+                .findFirst()
+                .flatMap(entry -> new OldSettings(Map.of("server." + id, entry.group(1))).clientPort(id))
+                .or(() -> settings.clientPort(id))
+                .map(OldSettings.ClientPort::number)
+                .filter(number -> number <= HIGHEST_PORT)
+                .orElse(USUAL_CLIENT_PORT);
+        return InetSocketAddress.createUnresolved(host.replaceAll("[\\[\\]]", ""), port);
+    }
+
+    /** From this machine. */
+    Optional<OldReading> ask(long id, OldSettings settings) {
+        InetSocketAddress address = clientAddress(id, settings);
+        try {
+            return OldReading.parse(answer(address) + answer(address));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String answer(InetSocketAddress address) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), CONNECT_MILLIS);
+            socket.setSoTimeout(ANSWER_MILLIS);
+            socket.getOutputStream().write(OldReading.QUESTION.getBytes(UTF_8));
+            return new String(socket.getInputStream().readNBytes(LONGEST_ANSWER), UTF_8);
+        }
     }
 
     private byte[] read(String path) throws IOException {

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;
+import io.arkeeper.core.adopt.OldSettings;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,5 +52,21 @@ final class OldServerOptionsTest {
         assertThatThrownBy(() -> order(SASL, "UTF-8")).hasMessageContaining("jaas.conf cannot be read");
         Files.writeString(root.resolve("jaas.conf"), "QuorumLearner { a.Krb5LoginModule required useKeyTab=true; };");
         assertThatThrownBy(() -> order(SASL, "UTF-8")).hasMessageContaining("Kerberos");
+    }
+
+    @Test
+    void aHierarchicalQuorumIsRefusedBeforeAnyMemberStarts() {
+        assertThatThrownBy(() -> order("group.1=1:2:3\nweight.1=10", "UTF-8")).hasMessageContaining("hierarchical");
+    }
+
+    @Test
+    void theClientPortComesFromTheList_thenFromTheConfiguration() {
+        OldServerOptions options = new OldServerOptions();
+        options.servers = Optional.of("server.11=a:1:2;2191, 1 = b:1:2");
+
+        assertThat(options.clientAddress(11, new OldSettings(Map.of("clientPort", "2190"))))
+                .isEqualTo(InetSocketAddress.createUnresolved("a", 2191));
+        assertThat(options.clientAddress(1, new OldSettings(Map.of("clientPort", "2190"))))
+                .isEqualTo(InetSocketAddress.createUnresolved("b", 2190));
     }
 }

@@ -94,4 +94,23 @@ public record AdoptionState(List<String> pods, Map<String, MemberReport> reports
     public Optional<String> problem() {
         return views().flatMap(old -> old.problem().stream()).findFirst();
     }
+
+    /** Whether the old ensemble is known to have all that the members have. Held members do not follow. */
+    public boolean oldServes() {
+        return pods.stream().anyMatch(this::follows) || (isHeld() && views().anyMatch(OldEnsembleReport::hasLeader));
+    }
+
+    public boolean anyHoldsData() {
+        return reports.values().stream().anyMatch(report -> report.disk().holdsData());
+    }
+
+    /** A sentence if the digest of a member's data is not the one that the old leader has sent. */
+    public Optional<String> differing() {
+        return pods.stream()
+                .filter(reports::containsKey)
+                .flatMap(pod -> reports.get(pod).differsSince().stream()
+                        .map(zxid ->
+                                "the digest of %s differs from the old leader's since zxid %s".formatted(pod, zxid)))
+                .findFirst();
+    }
 }

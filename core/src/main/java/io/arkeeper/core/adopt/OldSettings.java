@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings of an old server, and what they mean for the new ensemble. */
@@ -27,6 +29,8 @@ public final class OldSettings {
             "localSessionsUpgradingEnabled",
             "kerberos.removeHostFromPrincipal",
             "kerberos.removeRealmFromPrincipal");
+
+    private static final Pattern CLIENTS = Pattern.compile("[^;]*;(?:([^;]+):)?(\\d{1,5})(?:;.*)?");
 
     private final Map<String, String> keys = new TreeMap<>();
 
@@ -89,6 +93,42 @@ public final class OldSettings {
         }
     }
 
+    /** Whether a quorum can be less than a majority. */
+    public boolean hasGroups() {
+        return keys.keySet().stream().anyMatch(key -> key.matches("(group|weight)[.][0-9]+"));
+    }
+
+    /** Why no member can follow such servers. */
+    public Optional<String> obstacle() {
+        return Optional.of("the old ensemble has a hierarchical quorum; remove its group and weight lines and restart"
+                        + " its servers, or move its volumes in")
+                .filter(_ -> hasGroups());
+    }
+
+    /** @param host empty for all addresses */
+    public record ClientPort(Optional<String> host, int number) {}
+
+    /** Where a server takes clients without TLS: behind the semicolon of its line, or in keys of their own. */
+    public Optional<ClientPort> clientPort(long id) {
+        Optional<Matcher> line = text("server." + id).map(CLIENTS::matcher).filter(Matcher::matches);
+        Optional<String> host = line.isPresent() ? line.map(found -> found.group(1)) : text("clientPortAddress");
+        return line.map(found -> found.group(2))
+                .or(() -> text("clientPort").filter(port -> port.matches("\\d{1,5}")))
+                .map(port -> new ClientPort(
+                        host.map(name -> name.replaceAll("[\\[\\]]", "")).filter(name -> !name.matches("[0.:]+")),
+                        Integer.parseInt(port)));
+    }
+
+    /** Since ZooKeeper 3.10 it may follow a second semicolon in the servers' lines. */
+    public Optional<String> secureClientPort() {
+        return text("secureClientPort").or(() -> keys.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith("server."))
+                .map(entry -> entry.getValue().split(";"))
+                .filter(parts -> parts.length == 3)
+                .map(parts -> parts[2].substring(parts[2].lastIndexOf(':') + 1))
+                .findFirst());
+    }
+
     /** What clients may miss at the new members, a sentence each. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
@@ -99,7 +139,7 @@ public final class OldSettings {
         if (keys.keySet().stream().anyMatch(key -> key.matches(".*super(Digest|User|Password).*"))) {
             warnings.add("the old superuser is a normal user at the new members; administrators use 'arkeeper zk'");
         }
-        if (text("secureClientPort").isPresent()) {
+        if (secureClientPort().isPresent()) {
             warnings.add("the old servers have a TLS port for clients; the new members need tls.enabled for one");
         }
         if (keys.values().stream().anyMatch(value -> value.endsWith(".SASLAuthenticationProvider"))) {

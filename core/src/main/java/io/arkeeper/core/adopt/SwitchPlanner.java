@@ -25,7 +25,7 @@ import java.util.Optional;
  *   <li>The same held members give the same order, also in two commands at once.
  * </ol>
  *
- * @param acceptLoss whether to switch although no member saw the old ensemble end
+ * @param acceptLoss whether to switch although no member saw the old ensemble end, or a member's data differ
  */
 public record SwitchPlanner(OldEnd end, boolean acceptLoss) {
     /**
@@ -102,7 +102,11 @@ public record SwitchPlanner(OldEnd end, boolean acceptLoss) {
                     "no member followed the old ensemble until it stopped, so its last writes may be missing;"
                             + " start the old servers again and run this command again, or add --accept-loss");
         }
-        return state.problem();
+        return state.differing()
+                .filter(_ -> !acceptLoss)
+                .map(difference -> difference + "; start the old servers again and begin anew after --abort, or add"
+                        + " --accept-loss")
+                .or(state::problem);
     }
 
     private static SwitchOrder order(AdoptionState state) {

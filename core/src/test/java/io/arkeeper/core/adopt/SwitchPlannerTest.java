@@ -7,9 +7,12 @@ import io.arkeeper.core.adopt.SwitchPlanner.OldEnd;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.Coverage;
+import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.OldEnsembleReport;
 import io.arkeeper.core.report.SwitchOrder;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -103,5 +106,18 @@ final class SwitchPlannerTest {
         assertThat(PLANNER.next(Seen.state(held(1, 1), WAITING, WAITING))).isInstanceOf(SwitchStep.Refuse.class);
         assertThat(PLANNER.next(Seen.state(held(1, 1), held(1, 1), WAITING)))
                 .isEqualTo(new SwitchStep.Switch(order(1, 1001), List.of("zk-0", "zk-1")));
+    }
+
+    @Test
+    void aMemberWhoseDigestDiffersPreventsTheSwitch_unlessThatIsAccepted() {
+        AdoptionState same = Seen.state(held(1, 1), held(1, 1), held(1, 1));
+        Map<String, MemberReport> reports = new HashMap<>(same.reports());
+        Map<String, Object> fields = new HashMap<>(reports.get("zk-1").toMap());
+        fields.put("differsSince", "0x100000001");
+        reports.put("zk-1", MemberReport.fromMap(fields));
+        AdoptionState state = new AdoptionState(same.pods(), reports);
+
+        assertThat(PLANNER.next(state)).isInstanceOf(SwitchStep.Refuse.class);
+        assertThat(new SwitchPlanner(OldEnd.ALL_STOPPED, true).next(state)).isInstanceOf(SwitchStep.Switch.class);
     }
 }

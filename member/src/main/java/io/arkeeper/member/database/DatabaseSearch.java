@@ -1,6 +1,7 @@
 package io.arkeeper.member.database;
 
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.MemberFailure;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -12,11 +13,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the database on the volumes of another chart's server, wherever its {@code dataDir} was. */
+/**
+ * Finds the database on the volumes of another chart's server, wherever its {@code dataDir} was. It is for servers that
+ * cannot be asked any more.
+ */
 public final class DatabaseSearch {
 
     private static final String VERSION = "version-2";
-    private static final int DEPTH = 4;
+    private static final int DEPTH = 8;
 
     /**
      * Bitnami has {@code data}. Pravega's operator has the root. incubator/zookeeper has {@code data/data} and
@@ -25,14 +29,14 @@ public final class DatabaseSearch {
     private static final List<String> USUAL = List.of("", "data", "log", "data/data", "data/log");
 
     /** A member's own copies, which it never starts from. */
-    private static final Pattern COPIES = Pattern.compile("set-aside|backup|.*[.]unfinished");
+    private static final Pattern COPIES = Pattern.compile("(set-aside|backup)(-[0-9]+)?|taken-over|.*[.]unfinished");
 
     private DatabaseSearch() {}
 
     /**
      * Empty where the volumes hold neither a snapshot nor a transaction log.
      *
-     * @throws MemberFailure where they hold several databases
+     * @throws MemberFailure where they hold several databases, or newer transactions in another directory
      */
     public static Optional<DatabaseFiles> on(List<Path> volumes) throws IOException {
         Optional<Path> snapshots = directoryWith("snapshot.*", volumes);
@@ -40,7 +44,34 @@ public final class DatabaseSearch {
         if (snapshots.isEmpty() && logs.isPresent()) {
             snapshots = directoryWith("acceptedEpoch", volumes).or(() -> logs);
         }
-        return snapshots.map(found -> new DatabaseFiles(found, logs.orElse(found)));
+        Optional<DatabaseFiles> files = snapshots.map(found -> new DatabaseFiles(found, logs.orElse(found)));
+        if (files.isPresent() && volumes.stream().noneMatch(volume -> Files.exists(volume.resolve("member.json")))) {
+            requireNewest(files.get(), volumes);
+        }
+        return files;
+    }
+
+    /** A directory in a usual place may be left from before {@code dataDir} or {@code dataLogDir} was changed. */
+    private static void requireNewest(DatabaseFiles chosen, List<Path> volumes) throws IOException {
+        List<Path> others = new ArrayList<>();
+        for (Path volume : volumes) {
+            collect(volume, "{snapshot,log}.*", DEPTH, others);
+        }
+        others.removeAll(List.of(chosen.snapshots(), chosen.logs()));
+        long last = others.isEmpty() ? 0 : chosen.read().seen();
+        for (Path other : others) {
+            long newest = new DatabaseFiles(other, other).read().seen();
+            if (newest > last) {
+                throw ambiguous("%s holds transactions up to %s, and %s only up to %s"
+                        .formatted(other, Zxid.text(newest), chosen.logs(), Zxid.text(last)));
+            }
+        }
+    }
+
+    private static MemberFailure ambiguous(String finding) {
+        return new MemberFailure(
+                MemberExit.FOREIGN_DISK,
+                finding + "; give the version-2 that the server did not use another name, such as version-2.unused");
     }
 
     /** Other places count only if the usual ones have nothing, because administrators keep copies on volumes. */
@@ -58,10 +89,7 @@ public final class DatabaseSearch {
         }
         List<Path> distinct = found.stream().distinct().sorted().toList();
         if (distinct.size() > 1) {
-            throw new MemberFailure(
-                    MemberExit.FOREIGN_DISK,
-                    "%s and %s both hold %s; rename the directory that the server did not use. Nothing was changed"
-                            .formatted(distinct.get(0), distinct.get(1), glob));
+            throw ambiguous("%s and %s both hold %s".formatted(distinct.get(0), distinct.get(1), glob));
         }
         return distinct.stream().findFirst();
     }
@@ -88,6 +116,6 @@ public final class DatabaseSearch {
     /** Storage systems show earlier states of a volume in hidden directories, such as {@code .snapshot}. */
     private static boolean isSearched(Path entry) {
         String name = entry.getFileName().toString();
-        return !name.startsWith(".") && !COPIES.matcher(name).matches();
+        return !name.startsWith(".") && !COPIES.matcher(name).matches() && !Files.isSymbolicLink(entry);
     }
 }

@@ -53,6 +53,7 @@ final class EarlierLayout {
     }
 
     void delete() throws IOException {
-        DatabaseCopies.delete(paths.takenOver());
+        Files.deleteIfExists(file);
+        VolumeFiles.force(file.getParent());
     }
 }

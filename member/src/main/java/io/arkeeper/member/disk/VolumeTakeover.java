@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Takes over the volumes of another chart's server, and gives them back. Snapshots and transaction logs move to where a
- * member keeps them; the server's {@code myid} and {@code conf} move to {@code taken-over/}.
+ * member keeps them. The server's {@code myid} and {@code conf} move to {@code taken-over/}, and so do files that it no
+ * longer used and that are where the member would read them.
  *
  * <p>The earlier layout is written first, and each move is a rename on one volume. So an interrupted run continues.
  */
@@ -57,14 +59,27 @@ public final class VolumeTakeover {
         return DatabaseSearch.on(List.of(paths.root(), paths.logVolume()));
     }
 
-    /** @throws MemberFailure where the files are on the wrong volume; nothing was changed then */
+    /** Searches the volumes for the database. */
     public void takeOver() {
+        takeOver(Optional.empty());
+    }
+
+    /**
+     * @param named the directories that the server used, where they are known
+     * @throws MemberFailure where the files are on the wrong volume; no file was moved then
+     */
+    public void takeOver(Optional<DatabaseFiles> named) {
         if (Files.exists(paths.note())) {
             return;
         }
         DiskFailures.writing(paths.root(), () -> {
             if (layout.read().isEmpty()) {
-                layout.write(onTheirVolumes(search().orElse(own)));
+                DatabaseFiles used = onTheirVolumes(named.isPresent() ? named.get() : search().orElse(own));
+                for (Path directory : readByMembers()) {
+                    setAside(directory, BESIDE_SNAPSHOTS, used.snapshots());
+                    setAside(directory, LOGS, used.logs());
+                }
+                layout.write(used);
             }
             for (Path file : serverFiles()) {
                 if (Files.exists(file) && !Files.exists(aside(file))) {
@@ -73,6 +88,29 @@ public final class VolumeTakeover {
             }
             receive(layout.read().orElseThrow(), VolumeTakeover::rename);
         });
+    }
+
+    private List<Path> readByMembers() {
+        return Stream.of(own.snapshots(), own.logs(), paths.logsBesideData())
+                .distinct()
+                .toList();
+    }
+
+    private void setAside(Path directory, List<String> prefixes, Path used) throws IOException {
+        if (prefixes.stream().anyMatch(prefix -> has(directory, prefix))
+                && !(Files.exists(used) && Files.isSameFile(directory, used))) {
+            transfer(directory, unused(directory), prefixes, VolumeTakeover::rename);
+        }
+    }
+
+    /** On the same volume, so that a rename gets there. */
+    private Path unused(Path directory) {
+        Path volume = directory.equals(own.logs()) ? paths.logVolume() : paths.root();
+        return takenOver(volume).resolve("unused").resolve(volume.relativize(directory));
+    }
+
+    private Path takenOver(Path volume) {
+        return volume.resolve(paths.takenOver().getFileName());
     }
 
     private DatabaseFiles onTheirVolumes(DatabaseFiles found) {
@@ -100,7 +138,7 @@ public final class VolumeTakeover {
         if (Files.exists(paths.note())) {
             throw new MemberFailure(
                     MemberExit.FOREIGN_DISK,
-                    "a member has used %s, expected a new volume. Nothing was changed".formatted(paths.root()));
+                    "a member has used %s, expected a new volume; nothing was copied".formatted(paths.root()));
         }
         DiskFailures.writing(
                 paths.root(),
@@ -118,23 +156,41 @@ public final class VolumeTakeover {
         }
     }
 
-    /** Moves the database, as it is now, to where the earlier server looks for it. */
-    public void giveBack() {
-        DiskFailures.writing(paths.root(), () -> {
+    /**
+     * Moves the database, as it is now, to where the earlier server looks for it. Unused files return only after the
+     * layout is deleted, so that a second run does not take them for the member's.
+     *
+     * @return these directories; empty if no file of the database had to move
+     */
+    public Optional<DatabaseFiles> giveBack() {
+        try {
             Optional<DatabaseFiles> earlier = layout.read();
-            if (earlier.isEmpty()) {
-                return;
+            if (earlier.isPresent()) {
+                moveBack(earlier.get());
+                layout.delete();
             }
-            deleteMemberFiles();
-            transfer(own.snapshots(), earlier.get().snapshots(), BESIDE_SNAPSHOTS, VolumeTakeover::rename);
-            transfer(own.logs(), earlier.get().logs(), LOGS, VolumeTakeover::rename);
-            for (Path file : serverFiles()) {
-                if (Files.exists(aside(file))) {
-                    rename(aside(file), file);
+            for (Path directory : readByMembers()) {
+                if (Files.isDirectory(unused(directory))) {
+                    transfer(unused(directory), directory, List.of(""), VolumeTakeover::rename);
                 }
             }
-            layout.delete();
-        });
+            DatabaseCopies.delete(takenOver(paths.logVolume()));
+            DatabaseCopies.delete(paths.takenOver());
+            return earlier;
+        } catch (IOException e) {
+            throw DiskFailures.of(paths.root(), e);
+        }
+    }
+
+    private void moveBack(DatabaseFiles earlier) throws IOException {
+        deleteMemberFiles();
+        transfer(own.snapshots(), earlier.snapshots(), BESIDE_SNAPSHOTS, VolumeTakeover::rename);
+        transfer(own.logs(), earlier.logs(), LOGS, VolumeTakeover::rename);
+        for (Path file : serverFiles()) {
+            if (Files.exists(aside(file))) {
+                rename(aside(file), file);
+            }
+        }
     }
 
     /** The note is deleted last: without it, {@code conf} and {@code myid} are the earlier server's. */

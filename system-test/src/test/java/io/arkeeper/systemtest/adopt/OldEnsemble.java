@@ -33,7 +33,7 @@ public final class OldEnsemble implements AutoCloseable {
     private final List<String> lines = new ArrayList<>();
     private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
 
-    /** @param version one that {@code pom.xml} fetches */
+    /** @param version one that {@code pom.xml} fetches, or the members' own */
     public OldEnsemble(Path root, String version, List<Integer> ids) {
         this.root = root;
         this.version = version;
@@ -124,10 +124,9 @@ public final class OldEnsemble implements AutoCloseable {
     private String classPath() throws IOException {
         try (Stream<Path> servers = Files.list(BUILT.resolve("../../../system-test/target/old-servers"));
                 Stream<Path> libraries = Files.list(BUILT.resolve("lib"))) {
-            return Stream.concat(
-                            servers.filter(jar -> jar.toString().endsWith(version + ".jar")),
-                            libraries.filter(
-                                    jar -> !jar.getFileName().toString().matches("(arkeeper|zookeeper)-.*")))
+            return Stream.concat(servers, libraries)
+                    .filter(jar -> !jar.getFileName().toString().matches("(arkeeper|zookeeper)-.*")
+                            || jar.getFileName().toString().matches("zookeeper-(jute-)?" + version + ".jar"))
                     .map(Path::toString)
                     .collect(Collectors.joining(":"));
         }

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.adopt.kube;
 
+import io.arkeeper.cli.adopt.Adoption;
 import io.arkeeper.cli.adopt.kube.Journal.Mode;
 import io.arkeeper.cli.adopt.kube.Journal.Step;
 import io.arkeeper.cli.command.CommandFailure;
@@ -14,12 +15,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Undoes an adoption. Members that may have writes of their own are never removed here, and their claims are never
- * deleted: the user uninstalls them first, so the two ensembles never serve side by side.
+ * Undoes an adoption, and ends with old servers that serve or with the step that starts them.
+ *
+ * <p><b>Invariants:</b> members that have switched are gone before an old server starts, and their claims stay. The
+ * members' copy is given up only while the old servers have their own.
  */
 record Abort(Move move) {
 
     private static final String DELETES_CLAIMS = "deletesClaims";
+    private static final String REMOVES_MEMBERS = "removesMembers";
 
     void run() throws InterruptedException {
         Journal journal = move.journal();
@@ -31,6 +35,9 @@ record Abort(Move move) {
         if (journal.step() != Step.ABORTING) {
             begin();
         }
+        if (journal.facts().isTrue(REMOVES_MEMBERS)) {
+            removeMembers();
+        }
         if (!journal.mode().follows()) {
             giveVolumesBack();
         }
@@ -39,6 +46,16 @@ record Abort(Move move) {
             move.fence().lift();
         }
         new ServiceMove(move).restore();
+        WayBack back = new WayBack(move);
+        Optional<OldSet> started = move.oldSet().filter(old -> old.replicas() > 0);
+        boolean deletesCopy =
+                journal.facts().isTrue(DELETES_CLAIMS) && !move.memberClaims().isEmpty();
+        if (started.isPresent() && deletesCopy) {
+            back.awaitServing(
+                    started.get(),
+                    "the members keep their copy until it does, or until '%s --delete-data'; then run this command again"
+                            .formatted(move.line("uninstall")));
+        }
         if (journal.mode().follows()) {
             move.release().uninstall();
             for (String policy : PeerPolicies.names(move.name())) {
@@ -47,37 +64,84 @@ record Abort(Move move) {
         }
         settleClaims();
         journal.delete();
+        if (started.isPresent() && !deletesCopy) {
+            back.awaitServing(started.get(), "the adoption itself is undone");
+        }
         move.say("The adoption is undone. "
-                + move.oldSet()
-                        .map(old -> "%s has %s.".formatted(old.name(), Plural.of(old.replicas(), "replica")))
-                        .orElse(
-                                journal.mode().isForParent()
-                                        ? "Run 'helm rollback' to the last revision with the old chart."
-                                        : "The old servers can use their data."));
+                + started.map(old -> "%s serves, with %s.".formatted(old.name(), Plural.of(old.replicas(), "replica")))
+                        .orElseGet(() ->
+                                "The last step: %s.".formatted(back.lastStep().orElseThrow())));
     }
 
     private void begin() throws InterruptedException {
-        Step step = move.journal().step();
-        boolean isBeforeSwitch = isBeforeSwitch(step);
-        if (!isBeforeSwitch && hasMembers()) {
+        Journal journal = move.journal();
+        boolean isBeforeSwitch = isBeforeSwitch(journal.step());
+        boolean removesMembers = !isBeforeSwitch && hasMembers();
+        requireOtherCopy(isBeforeSwitch);
+        String lastStep =
+                new WayBack(move).lastStep().map(" Afterwards, %s."::formatted).orElse("");
+        if (removesMembers && (!move.request().acceptLoss() || journal.mode().isForParent())) {
             throw new CommandFailure(
                     ExitCode.ALREADY_RUNNING,
-                    "%s may have acknowledged writes of its own. To go back nevertheless, %s. Nothing was changed."
-                            .formatted(move.name(), move.wayBack()));
+                    "%s may have acknowledged writes of its own. To go back nevertheless, %s.%s Nothing was changed."
+                            .formatted(move.name(), move.wayBack(), lastStep));
         }
-        boolean isOnlyCopy = step != Step.PREPARING
-                && move.journal().mode() == Mode.LIVE
-                && move.oldClaims().all().isEmpty();
-        if (isOnlyCopy) {
-            throw new CommandFailure(
-                    ExitCode.ALREADY_RUNNING,
-                    "%s has no volume claims, so only %s has the data; continue with '%s'"
-                            .formatted(move.old(), move.name(), move.command("")));
+        boolean deletesClaims = isBeforeSwitch && !journal.mode().rebinds();
+        String members = deletesClaims ? ", and deletes the new members with their claims" : "";
+        if (removesMembers) {
+            members = journal.mode().rebinds()
+                    ? ", and uninstalls " + move.name()
+                    : ", which lack all writes since the switch, and uninstalls " + move.name();
         }
-        boolean deletesClaims = isBeforeSwitch && !move.journal().mode().rebinds();
-        move.confirm("This goes back to the old servers%s. Clients that have the address of %s lose their connection."
-                .formatted(deletesClaims ? ", and deletes the new members with their claims" : "", move.name()));
-        move.journal().note(DELETES_CLAIMS, deletesClaims);
+        move.confirm("This goes back to the old servers%s. Clients that have the address of %s lose their connection.%s"
+                .formatted(members, move.name(), lastStep));
+        journal.note(DELETES_CLAIMS, deletesClaims);
+        journal.note(REMOVES_MEMBERS, removesMembers);
+        journal.enter(Step.ABORTING);
+    }
+
+    /** No option overrides this: {@code uninstall --delete-data} is where a user gives up data. */
+    private void requireOtherCopy(boolean isBeforeSwitch) throws InterruptedException {
+        Mode mode = move.journal().mode();
+        if (mode.rebinds() || (!hasMembers() && move.memberClaims().isEmpty())) {
+            return;
+        }
+        Optional<String> obstacle = mode == Mode.OUTSIDE
+                ? Optional.of("no member sees the old servers serve").filter(_ -> isBeforeSwitch)
+                : new WayBack(move).obstacle();
+        if (obstacle.isEmpty() || (isBeforeSwitch && mode.follows() && needsNoCopy())) {
+            return;
+        }
+        throw new CommandFailure(
+                ExitCode.ALREADY_RUNNING,
+                "%s, so %s may have the only copy of the data; continue with '%s'"
+                        .formatted(obstacle.get(), move.name(), move.command("")),
+                "to give up that copy, run '%s --delete-data' first. Nothing was changed."
+                        .formatted(move.line("uninstall")));
+    }
+
+    /** Whether the members have got no data, or the old ensemble still serves them. */
+    private boolean needsNoCopy() throws InterruptedException {
+        boolean followed =
+                move.journal().facts().isTrue(Move.FOLLOWED) || move.journal().step() != Step.PREPARING;
+        EnsembleSnapshot members = move.members();
+        if (!members.isInstalled()) {
+            return !followed
+                    || RunningServers.read(move.namespace(), move.old()).all().stream()
+                            .anyMatch(server -> server.reading().isPresent());
+        }
+        Adoption adoption = move.adoption(members);
+        return !(followed || adoption.state().anyHoldsData()) || adoption.oldServes();
+    }
+
+    private void removeMembers() throws InterruptedException {
+        move.stepLog().tell("uninstalling " + move.name());
+        move.release().uninstall();
+        move.namespace()
+                .await(
+                        () -> !hasMembers() && move.members().pods().isEmpty(),
+                        "the pods of %s still exist; wait until they are deleted".formatted(move.name()));
+        move.journal().note(REMOVES_MEMBERS, false);
         move.journal().enter(Step.ABORTING);
     }
 
@@ -127,13 +191,13 @@ record Abort(Move move) {
         }
         VolumePlan plan = VolumePlan.read(facts.tree("plan"));
         Rebinding rebinding = new Rebinding(move.namespace());
-        Map<Integer, List<List<String>>> arguments = new TreeMap<>();
+        Map<Integer, VolumePod.Task> arguments = new TreeMap<>();
         for (int member : plan.claims().keySet()) {
             List<Tree> own = plan.newClaims(member, facts.tree("newSet"), false);
             for (int i = 0; i < own.size(); i++) {
                 rebinding.move(Trees.name(own.get(i)), plan.claims().get(member).get(i));
             }
-            arguments.put(member, List.of(plan.names(member)));
+            arguments.put(member, new VolumePod.Task(List.of(plan.names(member)), List.of()));
         }
         pods.run("give-back", arguments).forEach((member, report) -> move.stepLog()
                 .tell(String.join(", ", plan.names(member)) + ": " + VolumePlan.sentence(report)));
@@ -143,14 +207,8 @@ record Abort(Move move) {
     }
 
     private void settleClaims() throws InterruptedException {
-        Tree facts = move.journal().facts();
-        Optional<String> newSet = facts.child("newSet").map(Trees::name);
-        List<String> claims = move.namespace().list(Kind.CLAIM).stream()
-                .map(Trees::name)
-                .filter(claim -> newSet.filter(name -> FirstChecks.isClaimOf(name, claim))
-                        .isPresent())
-                .toList();
-        if (facts.isTrue(DELETES_CLAIMS)) {
+        List<String> claims = move.memberClaims();
+        if (move.journal().facts().isTrue(DELETES_CLAIMS)) {
             for (String claim : claims) {
                 move.namespace().remove(Kind.CLAIM, claim);
             }

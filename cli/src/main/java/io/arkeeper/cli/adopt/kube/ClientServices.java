@@ -2,10 +2,14 @@ package io.arkeeper.cli.adopt.kube;
 
 import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.adopt.OldSettings;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -14,22 +18,55 @@ import java.util.stream.Stream;
  * members as their endpoints. {@link PodNames} moves the headless Service.
  *
  * @param targets by the number of an old server's client port, the name of the member's port for the same clients
+ * @param peerPorts between the old servers
  */
-record ClientServices(OldSet old, Map<Integer, String> targets) {
+record ClientServices(OldSet old, Map<Integer, String> targets, Set<Integer> peerPorts) {
 
     private static final int USUAL_PORT = 2181;
+    private static final Set<Integer> USUAL_PEER_PORTS = Set.of(2888, 3888);
 
     /** The Service stays when a parent chart is upgraded without its ZooKeeper. {@code helm uninstall} ignores this. */
     private static final Map<String, String> KEPT_BY_HELM = Map.of("helm.sh/resource-policy", "keep");
 
-    /** @param settings of a running old server; without them the names of the container's ports decide */
-    static ClientServices of(OldSet old, Map<String, String> settings) {
+    /** @param server one that runs; without it the names of the container's ports decide */
+    static ClientServices of(OldSet old, Optional<ServerProcess> server) {
+        Map<String, String> settings = server.map(ServerProcess::settings).orElse(Map.of());
         Map<Integer, String> targets = new HashMap<>();
-        targets.put(old.port(settings.getOrDefault("clientPort", "client")).orElse(USUAL_PORT), "client");
-        old.port(settings.getOrDefault("secureClientPort", "client-tls"))
+        targets.put(
+                server.flatMap(ServerProcess::clientPort)
+                        .map(OldSettings.ClientPort::number)
+                        .or(() -> old.port("client"))
+                        .orElse(USUAL_PORT),
+                "client");
+        old.port(new OldSettings(settings).secureClientPort().orElse("client-tls"))
                 .or(() -> old.port("secure-client"))
                 .ifPresent(port -> targets.put(port, "secure-client"));
-        return new ClientServices(old, targets);
+        Set<Integer> peerPorts = new HashSet<>(USUAL_PEER_PORTS);
+        server.stream()
+                .flatMap(process -> process.servers().values().stream())
+                .flatMap(line -> Stream.of(line.split(";")[0].split(":")))
+                .filter(part -> part.matches("[0-9]{1,5}"))
+                .forEach(port -> peerPorts.add(Integer.parseInt(port)));
+        return new ClientServices(old, targets, peerPorts);
+    }
+
+    /** A sentence for each Service with ports that the members do not take over, such as those for metrics. */
+    List<String> unserved(List<Tree> services) {
+        List<String> sentences = new ArrayList<>();
+        for (Tree service : services.stream().filter(this::selectsOldPods).toList()) {
+            List<String> others = ports(service)
+                    .filter(port -> target(port).isEmpty()
+                            && number(port).filter(peerPorts::contains).isEmpty())
+                    .map(port -> port.requiredText("port")
+                            + port.text("name").map(name -> " (" + name + ")").orElse(""))
+                    .toList();
+            if (!others.isEmpty()) {
+                sentences.add(("the members do not serve port %s of the Service %s; their metrics and HTTP are on"
+                                + " httpPort, see docs/monitoring.md")
+                        .formatted(String.join(" and port ", others), Trees.name(service)));
+            }
+        }
+        return sentences;
     }
 
     List<Tree> among(List<Tree> services) {
@@ -107,10 +144,11 @@ record ClientServices(OldSet old, Map<Integer, String> targets) {
     }
 
     private Optional<String> target(Tree port) {
-        return port.text("targetPort")
-                .or(() -> port.text("port"))
-                .flatMap(old::port)
-                .map(targets::get);
+        return number(port).map(targets::get);
+    }
+
+    private Optional<Integer> number(Tree port) {
+        return port.text("targetPort").or(() -> port.text("port")).flatMap(old::port);
     }
 
     private static Stream<Tree> ports(Tree service) {

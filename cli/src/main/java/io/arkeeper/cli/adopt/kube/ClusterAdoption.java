@@ -112,8 +112,8 @@ public final class ClusterAdoption {
             problems.add(
                     "--copy, --dependency and --replicas are for the volumes of a stopped ensemble; add --volumes");
         }
-        if (volumes && (request.followOnly() || request.acceptLoss())) {
-            problems.add("--follow-only and --accept-loss are for a running ensemble; leave them or --volumes out");
+        if (volumes && request.followOnly()) {
+            problems.add("--follow-only is for a running ensemble; leave it or --volumes out");
         }
         replicas.filter(number -> number < 1 || number > MOST_REPLICAS)
                 .ifPresent(

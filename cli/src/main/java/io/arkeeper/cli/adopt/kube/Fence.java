@@ -45,7 +45,8 @@ record Fence(Namespace namespace, String set, ReleaseName release) {
                     "the cluster dropped the scheduling gate of %s; turn on the feature PodSchedulingReadiness"
                             .formatted(set));
         }
-        for (Tree claim : OldClaims.find(set, old, namespace.list(Kind.CLAIM)).all()) {
+        for (Tree claim :
+                OldClaims.find(set, old, namespace.list(Kind.CLAIM), List.of()).all()) {
             if (claim.tree("metadata").has("ownerReferences")) {
                 namespace.patch(
                         Kind.CLAIM, Trees.name(claim), Map.of("metadata", Trees.removing(List.of("ownerReferences"))));
@@ -74,12 +75,20 @@ record Fence(Namespace namespace, String set, ReleaseName release) {
                 .isPresent();
     }
 
+    /** How many replicas {@link #lift} gives it. */
+    static int replicasAfter(OldSet old, ReleaseName release) {
+        return UndoablePatch.undo(old.object(), release)
+                .map(undo -> undo.tree("spec").number("replicas", old.replicas()))
+                .orElse(old.replicas());
+    }
+
     /** Restores the StatefulSet with its replicas. */
     void lift() throws InterruptedException {
         Optional<Tree> undo = namespace.get(Kind.STATEFUL_SET, set).flatMap(old -> UndoablePatch.undo(old, release));
         if (undo.isPresent()) {
             change(undo.get().asMap());
         }
+        namespace.disown(Kind.STATEFUL_SET, set);
         namespace.await(
                 this::deleteGatedPods,
                 "%s still creates pods with a scheduling gate; remove it from the pod template".formatted(set));

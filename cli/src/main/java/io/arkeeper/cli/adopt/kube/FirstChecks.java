@@ -6,6 +6,7 @@ import io.arkeeper.cli.kube.ClaimView;
 import io.arkeeper.cli.kube.MemberContainer;
 import io.arkeeper.cli.kube.Quantity;
 import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.overlap.Predecessor;
 import io.arkeeper.cli.kube.preflight.Check;
 import io.arkeeper.cli.local.release.Tree;
 import java.math.BigDecimal;
@@ -34,8 +35,14 @@ record FirstChecks(Move move) {
                 .ifPresent(old -> problems.addAll(old.problems(move.namespace().name(), move.name())));
         problems.addAll(takenNames(manifest));
         problems.addAll(missingRights());
-        if (!move.skipPreflight() && !move.journal().mode().isForParent()) {
-            problems.addAll(preflight(manifest));
+        if (!move.skipPreflight()) {
+            List<Check> overlaps = move.release().overlaps(manifest, predecessor());
+            if (move.journal().mode().isForParent()) { // the parent's values may avoid them
+                failures(overlaps).forEach(move::warn);
+            } else {
+                problems.addAll(failures(preflight(manifest)));
+                problems.addAll(failures(overlaps));
+            }
         }
         if (!problems.isEmpty()) {
             problems.add("Nothing was changed.");
@@ -126,6 +133,8 @@ record FirstChecks(Move move) {
         List<String> missing = new ArrayList<>(namespace.missingRights(Kind.POD, "delete"));
         Stream.of(Kind.STATEFUL_SET, Kind.SERVICE, Kind.CONFIG_MAP)
                 .forEach(kind -> missing.addAll(namespace.missingRights(kind, "patch")));
+        Stream.of(Kind.SERVICE, Kind.CONFIG_MAP)
+                .forEach(kind -> missing.addAll(namespace.missingRights(kind, "create")));
         if (!move.journal().mode().follows()) {
             missing.addAll(namespace.missingRights(Kind.POD, "create"));
             missing.addAll(namespace.missingRights(Kind.CLAIM, "create", "patch", "delete"));
@@ -139,12 +148,26 @@ record FirstChecks(Move move) {
         return missing;
     }
 
+    private Predecessor predecessor() {
+        if (move.old().isEmpty()) {
+            return Predecessor.NONE;
+        }
+        return move.journal().mode().follows() ? Predecessor.followed(move.old()) : Predecessor.stopped(move.old());
+    }
+
     /** Volumes that exist need no storage class. */
-    private List<String> preflight(RenderedManifest manifest) {
+    private List<Check> preflight(RenderedManifest manifest) {
         Set<String> ignored = move.journal().mode().rebinds() ? Set.of("claims", "storage") : Set.of("claims");
+        return move.release().preflight(manifest).stream()
+                .filter(check -> !ignored.contains(check.subject()))
+                .toList();
+    }
+
+    /** Prints the warnings among them. */
+    private List<String> failures(List<Check> checks) {
         List<String> failed = new ArrayList<>();
-        for (Check check : move.release().preflight(manifest)) {
-            if (!ignored.contains(check.subject()) && !(check instanceof Check.Ok)) {
+        for (Check check : checks) {
+            if (!(check instanceof Check.Ok)) {
                 Consumer<String> report = check instanceof Check.Fail ? failed::add : move::warn;
                 report.accept(check.subject() + ": " + check.sentence());
             }

@@ -5,6 +5,7 @@ enum Kind {
     POD("/api/v1", "pods"),
     SERVICE("/api/v1", "services"),
     CONFIG_MAP("/api/v1", "configmaps"),
+    SECRET("/api/v1", "secrets"),
     CLAIM("/api/v1", "persistentvolumeclaims"),
     VOLUME("/api/v1", "persistentvolumes"),
     STATEFUL_SET("/apis/apps/v1", "statefulsets.apps"),

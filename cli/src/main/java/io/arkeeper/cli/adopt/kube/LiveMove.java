@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,14 +49,38 @@ record LiveMove(Move move, Duration dnsTtl) {
                         ExitCode.BAD_INPUT, "not confirmed; answer y, or add --yes to a script", following());
             }
             move.journal().enter(Step.SWITCHING);
-        } else if (move.request().followOnly() || !move.members().isInstalled()) {
+        } else if (move.request().followOnly()) {
             throw new CommandFailure(
                     ExitCode.ALREADY_RUNNING,
-                    "the switch to %s has begun; continue without --follow-only while it is installed, or go back with '%s'"
+                    "the switch to %s has begun; continue without --follow-only, or go back with '%s'"
                             .formatted(move.name(), move.command(" --abort")));
+        } else if (!move.members().isInstalled()) {
+            installAgain();
         }
         switchOver();
         finish();
+    }
+
+    /** After {@code uninstall}. Old servers that could start since may have writes that the members lack. */
+    private void installAgain() throws InterruptedException {
+        int voters = newSet().tree("spec").number("replicas", 1);
+        long claims = move.memberClaims().stream()
+                .filter(claim -> claim.matches("datadir-" + Pattern.quote(Trees.name(newSet())) + "-[0-9]+"))
+                .count();
+        if (claims <= voters / 2 || (move.oldSet().isPresent() && !move.fence().isRaised())) {
+            throw new CommandFailure(
+                    ExitCode.ALREADY_RUNNING,
+                    "%s was uninstalled after the switch had begun, and %s; end this adoption with '%s'"
+                            .formatted(
+                                    move.name(),
+                                    claims <= voters / 2
+                                            ? "most of its claims are deleted"
+                                            : move.old() + " may run again",
+                                    move.command(" --abort")));
+        }
+        move.install(move.values(
+                Map.of("servers", voters),
+                move.journal().step() == Step.MOVED ? Map.of() : Map.of(Move.FOLLOWING, true)));
     }
 
     private String following() {
@@ -93,9 +118,18 @@ record LiveMove(Move move, Duration dnsTtl) {
         check(old, running, manifest);
         move.journal().enter(Step.PREPARING);
         move.install(values);
-        allowPeers(old, servers);
+        policies(old, servers).forEach(policy -> move.namespace().createIfMissing(Kind.NETWORK_POLICY, policy));
         new PodNames(move).prepare();
-        requireFollowing(move.awaitAdoption(), order);
+        Adoption adoption = move.awaitAdoption();
+        requireFollowing(adoption, order);
+        move.noteFollowing();
+        compare(adoption, running);
+    }
+
+    private void compare(Adoption adoption, RunningServers running) throws InterruptedException {
+        adoption.compare(
+                id -> running.withId(id).flatMap(RunningServers.Server::reading),
+                move.request().acceptLoss());
     }
 
     private void requireFollowing(Adoption adoption, FollowOrder order) throws InterruptedException {
@@ -108,8 +142,17 @@ record LiveMove(Move move, Duration dnsTtl) {
 
     private void check(OldSet old, RunningServers running, RenderedManifest manifest) {
         List<String> problems =
-                new ArrayList<>(new ServiceMove(move).plan(ClientServices.of(old, running.settings()), newSet()));
+                new ArrayList<>(new ServiceMove(move).plan(ClientServices.of(old, running.first()), newSet()));
         problems.addAll(new FirstChecks(move).misfits(newSet(), running));
+        new OldSettings(running.settings()).obstacle().ifPresent(problems::add);
+        if (running.lackLeader()) {
+            problems.add(
+                    "the servers of %s run, but have no leader; run the same command again once they serve, or add --volumes"
+                            .formatted(old.name()));
+        }
+        if (!policies(old, running.configuration(old)).isEmpty()) {
+            problems.addAll(move.namespace().missingRights(Kind.NETWORK_POLICY, "create", "delete"));
+        }
         int voters = running.configuration(old).voters().size();
         if (voters > old.replicas()) {
             problems.add(
@@ -121,10 +164,9 @@ record LiveMove(Move move, Duration dnsTtl) {
         } else if (!problems.isEmpty()) {
             throw new CommandFailure(ExitCode.CLUSTER_UNFIT, problems);
         }
-        if (move.oldClaims().all().isEmpty()) {
-            move.warn("%s has no volume claims, so there is no way back once its pods have stopped"
-                    .formatted(old.name()));
-        }
+        WayBack back = new WayBack(move);
+        back.note(ServerData.read(move.namespace(), running));
+        back.obstacle().ifPresent(why -> move.warn(why + ", so there is no way back once its pods have stopped"));
     }
 
     private CommandFailure noSet() {
@@ -146,12 +188,12 @@ record LiveMove(Move move, Duration dnsTtl) {
         return new FollowOrder(running.configuration(old), credentials, Map.of());
     }
 
-    private void allowPeers(OldSet old, OldServers servers) {
+    private List<Map<String, Object>> policies(OldSet old, OldServers servers) {
         Set<Integer> ports = servers.all().stream()
                 .flatMap(server -> Stream.of(server.quorumPort(), server.electionPort()))
                 .collect(Collectors.toSet());
-        PeerPolicies.needed(move.name(), move.namespace().list(Kind.NETWORK_POLICY), old.object(), newSet(), ports)
-                .forEach(policy -> move.namespace().createIfMissing(Kind.NETWORK_POLICY, policy));
+        return PeerPolicies.needed(
+                move.name(), move.namespace().list(Kind.NETWORK_POLICY), old.object(), newSet(), ports);
     }
 
     /** Reads everything again, because the question may have been open for hours. */
@@ -166,7 +208,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         Optional<OldSet> serving =
                 move.oldSet().filter(old -> running.obstacle(old).isEmpty());
         if (serving.isPresent() && !adoption.state().isSwitched()) {
-            moveClients(adoption, running.withAddresses(order(serving.get(), running)));
+            moveClients(adoption, running, running.withAddresses(order(serving.get(), running)));
         } else {
             redirect();
         }
@@ -178,7 +220,7 @@ record LiveMove(Move move, Duration dnsTtl) {
     }
 
     /** A client that got an old pod's address from a cache after the switch would keep it until its session expires. */
-    private void moveClients(Adoption adoption, FollowOrder order) throws InterruptedException {
+    private void moveClients(Adoption adoption, RunningServers running, FollowOrder order) throws InterruptedException {
         PodNames names = new PodNames(move);
         if (!adoption.state().allFollow()) {
             names.restore();
@@ -189,6 +231,7 @@ record LiveMove(Move move, Duration dnsTtl) {
                     .filter(PodView::ready)
                     .isPresent());
         }
+        compare(adoption, running);
         redirect();
         if (names.canMove()) {
             move.stepLog()
@@ -228,7 +271,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         move.endFollowing();
         new ServiceMove(move).warnOfOldRelease();
         OldClaims claims = move.oldClaims();
-        if (!claims.all().isEmpty()) {
+        if (!claims.all().isEmpty() && new WayBack(move).obstacle().isEmpty()) {
             move.say("The old data stay in %s. To go back, and lose all later writes, %s."
                     .formatted(claims.names(), move.wayBack()));
         }

@@ -35,6 +35,7 @@ record Move(
         StepLog stepLog) {
 
     static final String FOLLOWING = "adopt";
+    static final String FOLLOWED = "followed";
     static final int MOST_VOTERS = 7;
     private static final int DEFAULT_VOTERS = 3;
 
@@ -54,7 +55,7 @@ record Move(
     }
 
     OldClaims oldClaims() {
-        return OldClaims.find(old(), oldSet(), namespace.list(Kind.CLAIM));
+        return OldClaims.find(old(), oldSet(), namespace.list(Kind.CLAIM), namespace.list(Kind.STATEFUL_SET));
     }
 
     Fence fence() {
@@ -143,13 +144,29 @@ record Move(
         return cli.installation().line(command + " " + name() + connection.options());
     }
 
+    /** A parent's release keeps its other objects, so the user removes the members there. */
     String wayBack() {
-        String removal = journal.mode().isForParent()
-                ? "kubectl%s delete statefulset %s --cascade=foreground"
+        return journal.mode().isForParent()
+                ? "run 'kubectl%s delete statefulset %s --cascade=foreground', then '%s'"
                         .formatted(
-                                connection.options(), Trees.name(journal.facts().tree("newSet")))
-                : line("uninstall");
-        return "run '%s', then '%s'".formatted(removal, command(" --abort"));
+                                connection.options(), Trees.name(journal.facts().tree("newSet")), command(" --abort"))
+                : "run '%s'".formatted(command(" --abort --accept-loss"));
+    }
+
+    /** The claims of the new members that exist. */
+    List<String> memberClaims() {
+        Optional<String> newSet = journal.facts().child("newSet").map(Trees::name);
+        return namespace.list(Kind.CLAIM).stream()
+                .map(Trees::name)
+                .filter(claim -> newSet.filter(name -> FirstChecks.isClaimOf(name, claim))
+                        .isPresent())
+                .toList();
+    }
+
+    /** From now on the members may have the only copy of the data. */
+    void noteFollowing() {
+        journal.note(FOLLOWED, true);
+        journal.enter(journal.step());
     }
 
     void warn(String sentence) {

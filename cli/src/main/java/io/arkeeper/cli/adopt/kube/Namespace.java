@@ -32,6 +32,10 @@ record Namespace(Cluster cluster, String name, Duration timeout) {
         return cluster.list(kind.path(name));
     }
 
+    List<Tree> list(Kind kind, String labels) {
+        return cluster.list(kind.path(name) + "?labelSelector=" + labels.replace("=", "%3D"));
+    }
+
     Tree create(Kind kind, Map<String, ?> object) {
         return cluster.post(kind.path(name), object);
     }
@@ -59,6 +63,11 @@ record Namespace(Cluster cluster, String name, Duration timeout) {
         return cluster.patch(path(kind, object), change);
     }
 
+    /** Gives up the fields that this command has set. Helm 4 and {@code apply --server-side} could not change them. */
+    void disown(Kind kind, String object) {
+        get(kind, object).flatMap(UndoablePatch::withoutOwnFields).ifPresent(change -> patch(kind, object, change));
+    }
+
     /** Deletes an object and waits until it no longer exists. */
     void remove(Kind kind, String object) throws InterruptedException {
         if (get(kind, object).isPresent()) {
@@ -84,16 +93,24 @@ record Namespace(Cluster cluster, String name, Duration timeout) {
     }
 
     void await(BooleanSupplier reached, String otherwise) throws InterruptedException {
+        if (!reaches(reached)) {
+            throw new CommandFailure(
+                    ExitCode.TOO_LATE,
+                    "after %d s %s, then run the same command again to continue"
+                            .formatted(timeout.toSeconds(), otherwise));
+        }
+    }
+
+    /** Waits, and returns whether the condition held before the timeout. */
+    boolean reaches(BooleanSupplier reached) throws InterruptedException {
         Stopwatch stopwatch = Stopwatch.sinceNow();
         while (!reached.getAsBoolean()) {
             if (stopwatch.elapsed().compareTo(timeout) > 0) {
-                throw new CommandFailure(
-                        ExitCode.TOO_LATE,
-                        "after %d s %s, then run the same command again to continue"
-                                .formatted(timeout.toSeconds(), otherwise));
+                return false;
             }
             Thread.sleep(POLL_INTERVAL);
         }
+        return true;
     }
 
     /** A sentence for each of these rights that the user lacks. A right that is missed half-way would stop all writes. */

@@ -1,9 +1,12 @@
 package io.arkeeper.cli.adopt.kube;
 
+import io.arkeeper.cli.command.CommandFailure;
+import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.kube.ClaimView;
 import io.arkeeper.cli.local.release.Tree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,20 +21,20 @@ import java.util.stream.Collectors;
  */
 record OldClaims(SortedMap<Integer, List<Tree>> byServer) {
 
-    /** Without the StatefulSet, any prefix would also match the claims of one whose name ends in the same way. */
     private static final List<String> USUAL_TEMPLATES =
             List.of("data", "datadir", "data-log", "datalog", "datalogdir", "txnlog");
 
-    /** @param set empty if it was uninstalled */
-    static OldClaims find(String name, Optional<OldSet> set, List<Tree> claims) {
-        List<String> templates = set.map(old -> old.spec().trees("volumeClaimTemplates").stream()
-                        .map(Trees::name)
-                        .toList())
-                .orElse(USUAL_TEMPLATES);
-        List<String> named = set.map(OldClaims::namedInPod).orElse(List.of());
-        int start =
-                set.map(old -> old.spec().tree("ordinals").number("start", 0)).orElse(0);
+    /**
+     * @param set empty if it was uninstalled
+     * @param others the StatefulSets of the namespace, which count only then
+     * @throws CommandFailure if the claims may be those of several StatefulSets
+     */
+    static OldClaims find(String name, Optional<OldSet> set, List<Tree> claims, List<Tree> others) {
         Pattern ofTemplate = Pattern.compile("(.+)-" + Pattern.quote(name) + "-([0-9]{1,4})");
+        List<String> templates =
+                set.map(OldSet::claimTemplates).orElseGet(() -> leftTemplates(name, ofTemplate, claims, others));
+        List<String> named = set.map(OldClaims::namedInPod).orElse(List.of());
+        int start = set.map(OldSet::firstOrdinal).orElse(0);
         SortedMap<Integer, List<Tree>> found = new TreeMap<>();
         for (Tree claim : claims) {
             Matcher parts = ofTemplate.matcher(Trees.name(claim));
@@ -43,6 +46,48 @@ record OldClaims(SortedMap<Integer, List<Tree>> byServer) {
             }
         }
         return new OldClaims(found.tailMap(0));
+    }
+
+    /**
+     * The name {@code data-my-zk-0} fits the StatefulSet {@code zk} as well as {@code my-zk}. Labels tell them apart:
+     * each claim has those of its StatefulSet's selector.
+     */
+    private static List<String> leftTemplates(String name, Pattern ofTemplate, List<Tree> claims, List<Tree> others) {
+        Map<String, Map<String, String>> labels = new TreeMap<>();
+        for (Tree claim : claims) {
+            Matcher parts = ofTemplate.matcher(Trees.name(claim));
+            if (parts.matches() && !isOfAnother(parts.group(1), name, Trees.labels(claim), others)) {
+                labels.putIfAbsent(parts.group(1), Trees.labels(claim));
+            }
+        }
+        List<Map<String, String>> ofUsual = USUAL_TEMPLATES.stream()
+                .filter(labels::containsKey)
+                .map(labels::get)
+                .toList();
+        if (ofUsual.isEmpty() && labels.values().stream().distinct().count() > 1) {
+            throw new CommandFailure(
+                    ExitCode.CLUSTER_UNFIT,
+                    ("the claims %s have different labels, so they may be of several StatefulSets; give the whole name"
+                                    + " of the old one, or create it again with 0 replicas")
+                            .formatted(labels.keySet().stream()
+                                    .map(template -> template + "-" + name + "-N")
+                                    .collect(Collectors.joining(" and "))));
+        }
+        return labels.keySet().stream()
+                .filter(template -> ofUsual.isEmpty()
+                        || USUAL_TEMPLATES.contains(template)
+                        || (!labels.get(template).isEmpty() && ofUsual.contains(labels.get(template))))
+                .toList();
+    }
+
+    /** Of a StatefulSet that exists, or of one whose name begins with that of the release in the labels. */
+    private static boolean isOfAnother(String template, String name, Map<String, String> labels, List<Tree> others) {
+        String stem = template + "-" + name;
+        return others.stream().map(OldSet::new).anyMatch(other -> other.claimTemplates().stream()
+                        .anyMatch(own -> stem.equals(own + "-" + other.name())))
+                || (!USUAL_TEMPLATES.contains(template)
+                        && labels.values().stream()
+                                .anyMatch(value -> template.endsWith("-" + value) && !name.contains(value)));
     }
 
     /** Bitnami's {@code persistence.existingClaim}, which only a single server can use. */

@@ -33,13 +33,17 @@ record OldSet(Tree object) {
         return Trees.template(object).tree("spec");
     }
 
+    int firstOrdinal() {
+        return spec().tree("ordinals").number("start", 0);
+    }
+
     String headlessService() {
         return spec().text("serviceName").orElse(name());
     }
 
     /** @param claimed how many pods have a claim, which counts once the StatefulSet is scaled down */
     List<String> podNames(int claimed) {
-        int first = spec().tree("ordinals").number("start", 0);
+        int first = firstOrdinal();
         return IntStream.range(first, first + Math.max(replicas(), claimed))
                 .mapToObj(ordinal -> name() + "-" + ordinal)
                 .toList();
@@ -48,8 +52,16 @@ record OldSet(Tree object) {
     /** By name, because the selectors of some charts also match the new members. */
     static List<Tree> pods(Namespace namespace, String set) {
         return namespace.list(Kind.POD).stream()
-                .filter(pod -> Trees.name(pod).matches(Pattern.quote(set) + "-[0-9]+"))
+                .filter(pod -> isPodOf(set, pod))
                 .toList();
+    }
+
+    static boolean isPodOf(String set, Tree pod) {
+        return Trees.name(pod).matches(Pattern.quote(set) + "-[0-9]+");
+    }
+
+    List<String> claimTemplates() {
+        return spec().trees("volumeClaimTemplates").stream().map(Trees::name).toList();
     }
 
     /** The number of a container port that is given by name or by number. */

@@ -3,11 +3,17 @@ package io.arkeeper.cli.adopt.kube;
 import io.arkeeper.cli.adopt.Adoption;
 import io.arkeeper.cli.adopt.OldServerOptions;
 import io.arkeeper.cli.adopt.kube.Journal.Step;
+import io.arkeeper.cli.kube.Cluster.PodName;
+import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.MemberContainer;
 import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.local.release.ChartValues;
 import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldReading;
 import io.arkeeper.core.adopt.OldSettings;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 
 /** Moves in a running ensemble that is no StatefulSet of this namespace. The user moves its clients and stops it. */
 record OutsideMove(Move move, OldServerOptions old) {
@@ -30,6 +36,10 @@ record OutsideMove(Move move, OldServerOptions old) {
         if (journal.step() != Step.MOVED) {
             Adoption adoption = move.awaitAdoption();
             if (adoption.follow(order)) {
+                move.noteFollowing();
+                adoption.compare(
+                        id -> ask(adoption.state().pods().getFirst(), old.clientAddress(id, settings)),
+                        move.request().acceptLoss());
                 move.say("The members follow, and serve clients at %s. Move the clients there."
                         .formatted(move.address()));
             }
@@ -43,5 +53,17 @@ record OutsideMove(Move move, OldServerOptions old) {
             journal.enter(Step.MOVED);
         }
         move.endFollowing();
+    }
+
+    /** From a member's pod, because this machine may not reach the old servers. */
+    private Optional<OldReading> ask(String member, InetSocketAddress server) {
+        PodName pod = new PodName(move.namespace().name(), member, Optional.of(MemberContainer.NAME));
+        try {
+            return OldReading.parse(
+                    ServerContainer.ask(move.namespace().cluster(), pod, server.getHostString(), server.getPort()));
+        } catch (ClusterFailure e) {
+            move.warn(e.getMessage());
+            return Optional.empty();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.adopt.kube;
 
 import io.arkeeper.cli.command.ReleaseName;
+import io.arkeeper.cli.kube.LabelSelector;
 import io.arkeeper.cli.local.release.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -123,7 +123,7 @@ record PodNames(Move move) {
         move.namespace().remove(Kind.SERVICE, name());
     }
 
-    private Optional<Tree> headless() {
+    Optional<Tree> headless() {
         return planned()
                 .text("headless")
                 .flatMap(name -> move.namespace().get(Kind.SERVICE, name))

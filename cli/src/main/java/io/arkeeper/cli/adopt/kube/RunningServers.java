@@ -3,6 +3,7 @@ package io.arkeeper.cli.adopt.kube;
 import io.arkeeper.cli.kube.ParallelRequests;
 import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldReading;
 import io.arkeeper.core.adopt.OldServer;
 import io.arkeeper.core.adopt.OldServers;
 import java.io.IOException;
@@ -28,6 +29,18 @@ record RunningServers(List<Server> all, List<String> unread) {
 
         String pod() {
             return container.pod().name();
+        }
+
+        /** Asks the server each time. */
+        Optional<OldReading> reading() {
+            return OldReading.parse(answers());
+        }
+
+        private String answers() {
+            return process.clientPort()
+                    .map(port -> ServerContainer.ask(
+                            container.cluster(), container.pod(), port.host().orElse("127.0.0.1"), port.number()))
+                    .orElse("");
         }
     }
 
@@ -66,6 +79,41 @@ record RunningServers(List<Server> all, List<String> unread) {
         return all.isEmpty() ? Map.of() : all.getFirst().process().settings();
     }
 
+    Optional<ServerProcess> first() {
+        return all.stream().map(Server::process).findFirst();
+    }
+
+    int observers() {
+        return Math.toIntExact(first().stream()
+                .flatMap(process -> process.servers().values().stream())
+                .filter(RunningServers::observes)
+                .count());
+    }
+
+    private static boolean observes(String line) {
+        return line.matches("(?i).*:observer(;.*)?");
+    }
+
+    /** Whether the pods of the voters are known to come before those of the observers. */
+    boolean haveVotersFirst(int firstOrdinal) {
+        int voters = first().orElseThrow().servers().size() - observers();
+        return all.stream()
+                        .filter(server -> server.process()
+                                .id()
+                                .map(id -> server.process().servers().get(id))
+                                .filter(RunningServers::observes)
+                                .isPresent())
+                        .map(server -> server.pod().substring(server.pod().lastIndexOf('-') + 1))
+                        .filter(ordinal -> Integer.parseInt(ordinal) - firstOrdinal >= voters)
+                        .count()
+                == observers();
+    }
+
+    /** Whether each server says that it has no leader. */
+    boolean lackLeader() {
+        return all.stream().allMatch(server -> OldReading.isRefusal(server.answers()));
+    }
+
     long snapshotBytes() {
         return all.stream().mapToLong(Server::snapshotBytes).max().orElse(0);
     }
@@ -93,7 +141,8 @@ record RunningServers(List<Server> all, List<String> unread) {
     Optional<String> obstacle(OldSet set) {
         if (all.isEmpty()) {
             return Optional.of(
-                    "no server of %s runs; start them, or add --volumes to move the volumes in".formatted(set.name()));
+                    "no server of %s runs, or none can be read; start them, or add --volumes to move the volumes in"
+                            .formatted(set.name()));
         }
         if (all.getFirst().process().isStandalone()) {
             return Optional.of(

@@ -3,6 +3,7 @@ package io.arkeeper.cli.adopt.kube;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.adopt.OldCredentialFiles;
+import io.arkeeper.core.adopt.OldSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -22,8 +23,9 @@ import java.util.stream.Stream;
  *
  * @param id empty for a standalone server without {@code myid}
  * @param settings system properties, {@code zoo.cfg} and the dynamic configuration
+ * @param environment of the process, or of its container
  */
-record ServerProcess(Optional<Long> id, Map<String, String> settings) {
+record ServerProcess(Optional<Long> id, Map<String, String> settings, Map<String, String> environment) {
 
     /** Both main classes, as an expression for Java and for {@code grep -E}. */
     static final String MAIN = "org.apache.zookeeper.server.(quorum.QuorumPeerMain|ZooKeeperServerMain)";
@@ -32,7 +34,7 @@ record ServerProcess(Optional<Long> id, Map<String, String> settings) {
 
     static ServerProcess read(String pid, OldCredentialFiles.Source files) throws IOException {
         List<String> arguments = entries(files.read("/proc/" + pid + "/cmdline"));
-        List<String> environment = entries(files.read("/proc/" + pid + "/environ"));
+        Map<String, String> environment = environment(pid, files);
         Map<String, String> settings = new TreeMap<>();
         Stream.of(
                         options("JAVA_TOOL_OPTIONS", environment),
@@ -47,10 +49,30 @@ record ServerProcess(Optional<Long> id, Map<String, String> settings) {
         if (settings.containsKey("dynamicConfigFile")) {
             settings.putAll(properties(files.read(settings.get("dynamicConfigFile"))));
         }
-        ServerProcess process = new ServerProcess(Optional.empty(), settings);
+        ServerProcess process = new ServerProcess(Optional.empty(), settings, environment);
         return process.isStandalone()
                 ? process
-                : new ServerProcess(id(files.read(settings.get("dataDir") + "/myid")), settings);
+                : new ServerProcess(id(files.read(settings.get("dataDir") + "/myid")), settings, environment);
+    }
+
+    /** Root in a container lacks the capability to read that of another user's process. */
+    private static Map<String, String> environment(String pid, OldCredentialFiles.Source files) throws IOException {
+        byte[] variables;
+        try {
+            variables = files.read("/proc/" + pid + "/environ");
+        } catch (IOException e) {
+            variables = files.read("/proc/self/environ");
+        }
+        return entries(variables).stream()
+                .map(entry -> entry.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, _) -> first));
+    }
+
+    /** Empty if it takes only clients with TLS. */
+    Optional<OldSettings.ClientPort> clientPort() {
+        return new OldSettings(settings)
+                .clientPort(id.or(() -> servers().keySet().stream().findFirst()).orElse(0L));
     }
 
     /** The address lines by id. */
@@ -79,13 +101,9 @@ record ServerProcess(Optional<Long> id, Map<String, String> settings) {
                 .map(Long::parseLong);
     }
 
-    private static List<String> options(String variable, List<String> environment) {
-        return environment.stream()
-                .filter(entry -> entry.startsWith(variable + "="))
-                .flatMap(entry -> Stream.of(entry.substring(variable.length() + 1)
-                        .replaceAll("[\"']", "")
-                        .split("\\s+")))
-                .toList();
+    private static List<String> options(String variable, Map<String, String> environment) {
+        return List.of(
+                environment.getOrDefault(variable, "").replaceAll("[\"']", "").split("\\s+"));
     }
 
     private static List<String> entries(byte[] separatedByZero) {

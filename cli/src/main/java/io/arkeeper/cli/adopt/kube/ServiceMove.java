@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Points the old {@link ClientServices} at the new members, and back. */
 record ServiceMove(Move move) {
@@ -22,6 +23,7 @@ record ServiceMove(Move move) {
         clients.among(all).forEach(service -> planned.put(Trees.name(service), clients.redirected(service, newSet)));
         move.journal().note(SERVICES, planned);
         new PodNames(move).plan(clients, newSet);
+        clients.unserved(all).forEach(move::warn);
         return clients.problems(all, newSet);
     }
 
@@ -66,6 +68,13 @@ record ServiceMove(Move move) {
             move.namespace().patch(Kind.SERVICE, Trees.name(service), undo.asMap());
             move.stepLog().tell("the Service %s leads to the old servers again".formatted(Trees.name(service)));
         });
+        move.namespace().disown(Kind.SERVICE, Trees.name(service));
+    }
+
+    /** Those that still exist, with the headless one. */
+    List<Tree> moved() {
+        return Stream.concat(existing().stream(), new PodNames(move).headless().stream())
+                .toList();
     }
 
     private List<Tree> existing() {

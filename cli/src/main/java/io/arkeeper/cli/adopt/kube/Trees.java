@@ -10,6 +10,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Reads common fields of objects, and builds objects and merge patches. */
 final class Trees {
@@ -48,6 +50,26 @@ final class Trees {
         Map<String, Object> patch = removing(present.keys());
         patch.putAll(wanted);
         return patch;
+    }
+
+    /** The first of these YAML documents, with the values that later ones have for its keys. */
+    static Map<String, Object> overridden(List<String> documents) {
+        return documents.stream()
+                .map(document -> new Load(LoadSettings.builder().build()).loadFromString(document))
+                .filter(Map.class::isInstance)
+                .map(values -> Tree.of("values", values))
+                .reduce(Trees::overridden)
+                .orElseThrow()
+                .asMap();
+    }
+
+    private static Tree overridden(Tree below, Tree above) {
+        Map<String, Object> values = below.asMap();
+        values.replaceAll(
+                (key, value) -> below.child(key).isPresent() && above.child(key).isPresent()
+                        ? overridden(below.tree(key), above.tree(key)).asMap()
+                        : above.asMap().getOrDefault(key, value));
+        return Tree.of("values", values);
     }
 
     static String json(Map<String, ?> fields) {

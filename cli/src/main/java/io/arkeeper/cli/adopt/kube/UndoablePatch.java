@@ -2,6 +2,7 @@ package io.arkeeper.cli.adopt.kube;
 
 import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.local.release.Tree;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,6 +16,8 @@ final class UndoablePatch {
     static final String ADOPTED_BY = "arkeeper.io/adopted-by";
 
     private static final String UNDO = "arkeeper.io/undo-v1";
+
+    private static final String MANAGER = "fabric8-kubernetes-client"; // the API server takes it from the User-Agent
 
     private UndoablePatch() {}
 
@@ -35,6 +38,20 @@ final class UndoablePatch {
                 .filter(release.text()::equals)
                 .flatMap(same -> annotations(object).text(UNDO))
                 .map(json -> Trees.parse("the annotation %s of %s".formatted(UNDO, Trees.name(object)), json));
+    }
+
+    /** A merge patch after which this command manages no field; empty if it manages none. */
+    static Optional<Map<String, Object>> withoutOwnFields(Tree object) {
+        List<Tree> managers = object.tree("metadata").trees("managedFields");
+        List<Map<String, Object>> others = managers.stream()
+                .filter(manager -> !manager.text("manager").equals(Optional.of(MANAGER))
+                        || !manager.text("operation").equals(Optional.of("Update")))
+                .map(Tree::asMap)
+                .toList();
+        Object kept = others.isEmpty() ? List.of(Map.of()) : others; // the API server ignores an empty list
+        return others.size() == managers.size()
+                ? Optional.empty()
+                : Optional.of(Map.of("metadata", Map.of("managedFields", kept)));
     }
 
     static Optional<String> adopter(Tree object) {

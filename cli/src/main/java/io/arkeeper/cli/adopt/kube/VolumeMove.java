@@ -1,6 +1,7 @@
 package io.arkeeper.cli.adopt.kube;
 
 import io.arkeeper.cli.adopt.kube.Journal.Step;
+import io.arkeeper.cli.adopt.kube.VolumePod.Task;
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.kube.RenderedManifest;
@@ -24,6 +25,9 @@ import java.util.stream.Collectors;
  * @param replicas how many servers the user says that it last had
  */
 record VolumeMove(Move move, Optional<Integer> replicas) {
+
+    private static final String SERVERS = "servers";
+    private static final String WEIGHTED = "weighted";
 
     void run() throws InterruptedException {
         Journal journal = move.journal();
@@ -66,20 +70,26 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         if (move.fence().isRaised()) {
             move.namespace().remove(Kind.STATEFUL_SET, move.old());
         }
+        Map<String, Object> values =
+                new TreeMap<>(Trees.overridden(values(plan()).documents()));
+        values.putAll(plan().required(copies()));
         move.say(
                 "The claims are ready. Now run 'helm upgrade %s' with this chart as the dependency, and these values for it: %s"
-                        .formatted(move.name(), Trees.json(new TreeMap<>(plan().required(copies())))));
+                        .formatted(move.name(), Trees.json(values)));
     }
 
     private void begin() throws InterruptedException {
         OldClaims claims = oldClaims();
         Optional<OldSet> old = move.oldSet();
         RunningServers running = RunningServers.read(move.namespace(), move.old());
+        running.unread().forEach(move::warn);
+        List<ServerData> servers = ServerData.read(move.namespace(), running);
         if (running.all().isEmpty()) {
             move.warn(
                     "the old servers' settings cannot be read; if they had another tickTime or jute.maxbuffer, set tickTimeMs or limits.requestBytes");
         } else {
             move.takeSettings(new OldSettings(running.settings()));
+            noteSize(running);
         }
         RenderedManifest manifest = move.release().render(values(expected(claims)));
         Tree newSet = manifest.statefulSet().orElseThrow();
@@ -87,10 +97,19 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         FirstChecks checks = new FirstChecks(move);
         List<String> problems = new ArrayList<>(checks.misfits(newSet, running));
         old.filter(_ -> !move.journal().mode().isForParent())
-                .ifPresent(set -> problems.addAll(
-                        new ServiceMove(move).plan(ClientServices.of(set, running.settings()), newSet)));
+                .ifPresent(set ->
+                        problems.addAll(new ServiceMove(move).plan(ClientServices.of(set, running.first()), newSet)));
+        VolumeChecks volumes =
+                new VolumeChecks(move.old(), claims, move.namespace().list(Kind.POD), servers);
+        problems.addAll(volumes.problems(oldSize(claims), expected(claims).servers()));
+        problems.addAll(volumes.unread());
+        if (!copies()) {
+            problems.addAll(volumes.inPlace(newSet, new Rebinding(move.namespace())::ignoresFsGroup));
+        }
         checks.require(manifest, problems);
-        if (!copies() && claims.all().stream().anyMatch(new Rebinding(move.namespace())::ignoresFsGroup)) {
+        if (!copies()
+                && servers.isEmpty()
+                && claims.all().stream().anyMatch(new Rebinding(move.namespace())::ignoresFsGroup)) {
             move.warn(
                     "hostPath and NFS volumes ignore fsGroup; if the old servers had another user than the members, as"
                             + " Bitnami's have, add --copy");
@@ -99,26 +118,56 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
                 .formatted(move.old(), copies() ? "copies" : "gives", claims.names(), move.name()));
         if (!running.all().isEmpty()) {
             pods(newSet).tryOut();
-            move.journal()
-                    .note(
-                            "replicas",
-                            Math.max(
-                                    1,
-                                    running.all().getFirst().process().servers().size()));
         }
+        new WayBack(move).note(servers);
+        noteData(servers);
         move.journal().enter(Step.PREPARING);
+    }
+
+    /** Observers acknowledge nothing, so their volumes are left out where they come after the voters'. */
+    private void noteSize(RunningServers running) {
+        int listed = Math.max(1, running.first().orElseThrow().servers().size());
+        int voters = listed - running.observers();
+        int size =
+                running.haveVotersFirst(move.oldSet().map(OldSet::firstOrdinal).orElse(0)) ? voters : listed;
+        if (replicas.filter(given -> given != size && given != listed).isPresent()) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "--replicas is %d, but the servers of %s list %d; leave it out. Nothing was changed."
+                            .formatted(replicas.get(), move.old(), listed));
+        }
+        move.journal().note("replicas", size);
+        move.journal().note(WEIGHTED, size != voters || new OldSettings(running.settings()).hasGroups());
+    }
+
+    /** A server that no longer answers keeps what it said before. */
+    private void noteData(List<ServerData> servers) {
+        Map<String, Object> noted = move.journal().facts().tree(SERVERS).asMap();
+        servers.stream()
+                .filter(server -> server.reading().isPresent() || !noted.containsKey(server.pod()))
+                .forEach(server -> noted.put(server.pod(), server.asMap()));
+        move.journal().note(SERVERS, noted);
+    }
+
+    /** As the old servers said, or else the user. */
+    private Optional<Integer> knownSize() {
+        return move.journal().facts().number("replicas").map(Math::toIntExact).or(() -> replicas);
+    }
+
+    private int oldSize(OldClaims claims) {
+        return knownSize()
+                .or(() -> move.oldSet().map(OldSet::replicas).filter(number -> number > 0))
+                .orElse(claims.byServer().lastKey() + 1);
     }
 
     /** The plan as far as it is known before the volumes are read. */
     private VolumePlan expected(OldClaims claims) {
-        int old = replicas.or(() -> move.oldSet().map(OldSet::replicas).filter(number -> number > 0))
-                .orElse(claims.byServer().lastKey() + 1);
-        return new VolumePlan(VolumeChoice.serversFor(old), claims.byServer());
+        return new VolumePlan(VolumeChoice.serversFor(oldSize(claims)), claims.byServer(), Map.of());
     }
 
     private OldClaims oldClaims() {
         List<Tree> all = move.namespace().list(Kind.CLAIM);
-        OldClaims claims = OldClaims.find(move.old(), move.oldSet(), all);
+        OldClaims claims = move.oldClaims();
         if (claims.all().isEmpty()) {
             throw new CommandFailure(
                     ExitCode.NOT_RUNNING,
@@ -136,6 +185,8 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
 
     private void stopOldServers() throws InterruptedException {
         move.fence().raise();
+        noteData(ServerData.read(move.namespace(), RunningServers.read(move.namespace(), move.old())));
+        move.journal().enter(Step.PREPARING);
         move.fence().stopAll();
         for (Tree pod : OldSet.pods(move.namespace(), move.old())) {
             move.namespace().await(Kind.POD, Trees.name(pod), "deleted", Optional::isEmpty);
@@ -145,24 +196,11 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
 
     private VolumePlan inspect() throws InterruptedException {
         OldClaims claims = oldClaims();
-        Map<Integer, List<List<String>>> names = new TreeMap<>();
-        claims.byServer()
-                .forEach((server, own) ->
-                        names.put(server, List.of(own.stream().map(Trees::name).toList())));
-        move.stepLog().tell("checking the volumes");
-        SortedMap<Integer, Tree> reports = pods(newSet(expected(claims))).run("inspect", names);
-        reports.forEach((server, report) -> move.stepLog()
-                .tell(String.join(", ", names.get(server).getFirst()) + ": " + VolumePlan.sentence(report)));
-        Optional<Integer> size =
-                replicas.or(() -> move.journal().facts().number("replicas").map(Math::toIntExact));
-        VolumePlan plan =
-                VolumePlan.of(claims, reports, size.map(OptionalInt::of).orElseGet(OptionalInt::empty), copies());
+        VolumePlan plan = choose(claims, read(claims));
         Tree newSet = newSet(plan);
         List<String> used = plan.all().stream().map(Trees::name).toList();
         if (copies() && used.stream().anyMatch(claim -> FirstChecks.isClaimOf(Trees.name(newSet), claim))) {
-            throw new CommandFailure(
-                    ExitCode.CLUSTER_UNFIT,
-                    "the copies need the names of the old claims; run --abort and choose another NAME");
+            throw refusal("the copies need the names of the old claims; choose another NAME after --abort");
         }
         claims.all().stream()
                 .map(Trees::name)
@@ -183,19 +221,70 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         return plan;
     }
 
+    private SortedMap<Integer, Tree> read(OldClaims claims) throws InterruptedException {
+        Map<Integer, Task> tasks = new TreeMap<>();
+        claims.byServer().forEach((server, own) -> {
+            List<String> names = own.stream().map(Trees::name).toList();
+            tasks.put(
+                    server,
+                    new Task(List.of(names), said(names).map(VolumeMove::facts).orElse(List.of())));
+        });
+        move.stepLog().tell("checking the volumes");
+        SortedMap<Integer, Tree> reports = pods(newSet(expected(claims))).run("inspect", tasks);
+        reports.values().forEach(VolumePod::requireComparing);
+        reports.forEach((server, report) -> move.stepLog()
+                .tell(String.join(", ", tasks.get(server).claims().getFirst()) + ": " + VolumePlan.sentence(report)));
+        return reports;
+    }
+
+    private static List<String> facts(Tree said) {
+        return VolumePod.facts(said.requiredText("snapshotClaim"), said.requiredText("logClaim"), said);
+    }
+
+    /** What the server of these claims said while it ran. */
+    private Optional<Tree> said(List<String> claims) {
+        Tree servers = move.journal().facts().tree(SERVERS);
+        return servers.keys().stream()
+                .map(servers::tree)
+                .filter(server -> claims.containsAll(
+                        List.of(server.requiredText("snapshotClaim"), server.requiredText("logClaim"))))
+                .findFirst();
+    }
+
+    private VolumePlan choose(OldClaims claims, Map<Integer, Tree> reports) {
+        try {
+            return VolumePlan.of(
+                    claims,
+                    reports,
+                    new VolumePlan.Rules(
+                            knownSize().map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                            move.journal().facts().isTrue(WEIGHTED),
+                            copies(),
+                            move.request().acceptLoss()));
+        } catch (VolumePlan.Refusal e) {
+            throw refusal(e.getMessage());
+        }
+    }
+
+    private CommandFailure refusal(String sentence) {
+        return new CommandFailure(
+                ExitCode.CLUSTER_UNFIT,
+                sentence,
+                "%s is stopped, and no file on its volumes was changed; '%s' ends this adoption and restores it"
+                        .formatted(move.old(), move.command(" --abort")));
+    }
+
     private void leave(String claim, Tree newSet) {
         if (FirstChecks.isClaimOf(Trees.name(newSet), claim)) {
-            throw new CommandFailure(
-                    ExitCode.CLUSTER_UNFIT,
-                    "%s is not used, but a member would mount it; delete it, or run --abort and choose another NAME"
-                            .formatted(claim));
+            throw refusal("%s is not used, but a member would mount it; delete it, or choose another NAME after --abort"
+                    .formatted(claim));
         }
         move.warn("%s is not used, and stays as it is".formatted(claim));
     }
 
     private void prepare(VolumePlan plan, Tree newSet) throws InterruptedException {
         pods(newSet).removeAll();
-        Map<Integer, List<List<String>>> arguments = new TreeMap<>();
+        Map<Integer, Task> arguments = new TreeMap<>();
         for (int member : plan.claims().keySet()) {
             List<Tree> own = plan.newClaims(member, newSet, copies());
             for (int i = 0; i < own.size(); i++) {
@@ -206,7 +295,13 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
                 }
             }
             List<String> names = own.stream().map(Trees::name).toList();
-            arguments.put(member, copies() ? List.of(plan.names(member), names) : List.of(names));
+            List<String> source = copies() ? plan.names(member) : names;
+            Tree found = plan.found().getOrDefault(member, Tree.of("report", Map.of()));
+            arguments.put(
+                    member,
+                    new Task(
+                            copies() ? List.of(source, names) : List.of(names),
+                            VolumePod.facts(source.getFirst(), source.getLast(), found)));
             move.stepLog()
                     .tell("%s %s to %s"
                             .formatted(
@@ -216,12 +311,15 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         }
         pods(newSet).run(copies() ? "copy" : "take-over", arguments).forEach((member, report) -> {
             String sentence = "%s-%d: %s".formatted(Trees.name(newSet), member, VolumePlan.sentence(report));
-            if (!report.isTrue("usable")) {
+            if (!plan.hasArrived(member, report)) {
                 throw new CommandFailure(
-                        ExitCode.NOT_VERIFIED, sentence, "run the same command again, or add --abort to go back");
+                        ExitCode.NOT_VERIFIED,
+                        sentence,
+                        "that is not what the old volumes had; run the same command again, or add --abort to go back");
             }
             move.stepLog().tell(sentence);
         });
+        move.stepLog().tell(plan.verdict());
     }
 
     /** Without them the members would form an empty ensemble. */

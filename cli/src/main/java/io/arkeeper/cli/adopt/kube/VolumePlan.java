@@ -6,34 +6,61 @@ import io.arkeeper.cli.local.Plural;
 import io.arkeeper.cli.local.release.Tree;
 import io.arkeeper.core.volumes.VolumeChoice;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Which old claims the new members get.
  *
  * @param claims by the new member's ordinal: the claim with the snapshots, then the one with the log if that is another
+ * @param found by the same ordinal, the report on these claims; none before they were read
  */
-record VolumePlan(int servers, SortedMap<Integer, List<Tree>> claims) {
+record VolumePlan(int servers, SortedMap<Integer, List<Tree>> claims, Map<Integer, Tree> found) {
+
+    static final String MIXED = "only some servers have their transaction log on a volume of its own; add --copy";
 
     /**
-     * @param reports of {@code VolumeTool inspect}, by old server
-     * @throws CommandFailure if the volumes cannot be used, or acknowledged writes could be lost
+     * @param replicas how many servers voted, where that is known
+     * @param isWeighted whether fewer than most of them could acknowledge a write
+     * @param acceptLoss whether volumes count that differ from their servers
      */
-    static VolumePlan of(OldClaims old, Map<Integer, Tree> reports, OptionalInt replicas, boolean copy) {
+    record Rules(OptionalInt replicas, boolean isWeighted, boolean copy, boolean acceptLoss) {}
+
+    /** The volumes cannot be used, or acknowledged writes could be lost. */
+    static final class Refusal extends RuntimeException {
+        Refusal(String sentence) {
+            super(sentence);
+        }
+    }
+
+    /** @param reports of {@code VolumeTool inspect}, by old server */
+    static VolumePlan of(OldClaims old, Map<Integer, Tree> reports, Rules rules) {
+        boolean copy = rules.copy();
         Map<Integer, Long> zxids = new TreeMap<>();
         reports.forEach((server, report) -> {
-            if (isUsable(report)) {
+            if (isUsable(report) && (rules.acceptLoss() || !report.isTrue("differs"))) {
                 zxids.put(server, report.number("zxid").orElseThrow());
             }
         });
-        VolumeChoice.Chosen chosen =
-                require(VolumeChoice.of(replicas, old.byServer().lastKey() + 1, zxids));
+        if (reports.values().stream().anyMatch(report -> report.isTrue("ambiguous"))
+                && reports.values().stream().noneMatch(report -> report.isTrue("compared"))) {
+            throw new Refusal("the volumes do not show which folders their servers used; rename the others as said"
+                    + " above, or start the old servers and begin again: the command then asks them");
+        }
+        VolumeChoice.Chosen chosen = require(
+                VolumeChoice.of(rules.replicas(), old.byServer().lastKey() + 1, zxids),
+                !rules.acceptLoss() && reports.values().stream().anyMatch(report -> report.isTrue("differs")));
+        if (rules.isWeighted() && !rules.acceptLoss()) {
+            requireAgreement(chosen, zxids, rules.replicas().orElseThrow());
+        }
+        Map<Integer, Tree> found = new TreeMap<>();
         SortedMap<Integer, List<Tree>> claims = new TreeMap<>();
         chosen.sources().forEach((member, server) -> {
             Tree report = reports.get(server);
@@ -47,11 +74,45 @@ record VolumePlan(int servers, SortedMap<Integer, List<Tree>> claims) {
                 requireUsableInPlace(Trees.name(used.getFirst()), report);
             }
             claims.put(member, used);
+            found.put(member, report);
         });
         if (!copy && claims.values().stream().map(List::size).distinct().count() > 1) {
-            throw refusal("only some servers have their transaction log on a volume of its own; add --copy");
+            throw new Refusal(MIXED);
         }
-        return new VolumePlan(chosen.servers(), claims);
+        return new VolumePlan(chosen.servers(), claims, found);
+    }
+
+    /** Any server may have the last write alone, so most members must start with the newest of all volumes. */
+    private static void requireAgreement(VolumeChoice.Chosen chosen, Map<Integer, Long> zxids, int replicas) {
+        long newest = Collections.max(zxids.values());
+        if (!IntStream.range(0, replicas).allMatch(zxids::containsKey)
+                || chosen.sources().values().stream()
+                                .filter(server -> zxids.get(server) == newest)
+                                .count()
+                        <= chosen.servers() / 2) {
+            throw new Refusal(
+                    "a minority of the old servers could acknowledge writes (weights or observers), and their"
+                            + " volumes differ; start the old servers, stop their clients and begin again, or add --accept-loss");
+        }
+    }
+
+    /** Whether the report on a member's new claims shows the data that the old ones had. */
+    boolean hasArrived(int member, Tree report) {
+        return report.isTrue("usable")
+                && Stream.of("zxid", "znodes", "digest")
+                        .allMatch(key -> !found.containsKey(member)
+                                || found.get(member).text(key).equals(report.text(key)));
+    }
+
+    /** What is known of the volumes that the members start with. */
+    String verdict() {
+        if (found.values().stream().anyMatch(report -> report.isTrue("differs"))) {
+            return "warning: the data differ from what the old servers had, which --accept-loss allows";
+        }
+        return found.values().stream().anyMatch(report -> report.isTrue("compared"))
+                ? "nothing is lost: the members' volumes agree with what the old servers reported before they stopped"
+                : "not compared with the old servers, because none reported its data: check the zxid and the number of"
+                        + " znodes above";
     }
 
     /** Snapshots without a log may be an earlier state: the log was on a volume that is missing. */
@@ -65,35 +126,36 @@ record VolumePlan(int servers, SortedMap<Integer, List<Tree>> claims) {
                 : report.requiredText("sentence");
     }
 
-    private static VolumeChoice.Chosen require(VolumeChoice choice) {
+    private static VolumeChoice.Chosen require(VolumeChoice choice, boolean anyDiffers) {
         return switch (choice) {
             case VolumeChoice.Chosen chosen -> chosen;
             case VolumeChoice.NoMajority few ->
-                throw refusal(
+                throw new Refusal(
                         ("the volumes of %s can be used, expected at least %d, so acknowledged writes may be missing;"
-                                        + " restore the others, or see \"only one volume is left\" in docs/migrate.md")
-                                .formatted(Plural.of(few.usable(), "server"), few.needed()));
+                                        + " restore the others, or see \"only one volume is left\" in docs/migrate.md%s")
+                                .formatted(
+                                        Plural.of(few.usable(), "server"),
+                                        few.needed(),
+                                        anyDiffers ? ". --accept-loss takes the volumes that differ, too" : ""));
             case VolumeChoice.SizeNeeded unknown ->
-                throw refusal(
+                throw new Refusal(
                         "the volumes differ, and some may be left from a scale-down; say with --replicas how many servers the ensemble last had");
         };
     }
 
     private static void requireUsableInPlace(String claim, Tree report) {
         if (report.isTrue("ofMember")) {
-            throw refusal("%s belongs to a member of another release; add --copy".formatted(claim));
+            throw new Refusal("%s belongs to a member of another release; add --copy".formatted(claim));
         }
         if (!report.isTrue("writable")) {
-            throw refusal(
-                    ("the members' user cannot write to %s, because its kind of volume ignores fsGroup; add --copy,"
-                                    + " or set merge.pod.spec.securityContext.runAsUser to the old servers' user")
-                            .formatted(claim));
+            throw new Refusal(notWritable(claim));
         }
     }
 
-    private static CommandFailure refusal(String sentence) {
-        return new CommandFailure(
-                ExitCode.CLUSTER_UNFIT, sentence, "no volume was changed; --abort restores the old StatefulSet");
+    static String notWritable(String claim) {
+        return ("the members' user cannot write to %s, because its kind of volume ignores fsGroup; add --copy,"
+                        + " or set merge.pod.spec.securityContext.runAsUser to the old servers' user")
+                .formatted(claim);
     }
 
     /** Values that the user's may override: members that are added later get volumes like the old ones. */
@@ -170,13 +232,18 @@ record VolumePlan(int servers, SortedMap<Integer, List<Tree>> claims) {
         Map<String, Object> members = new LinkedHashMap<>();
         claims.forEach((member, used) ->
                 members.put(member.toString(), used.stream().map(Tree::asMap).toList()));
-        return Map.of("servers", servers, "claims", members);
+        Map<String, Object> reports = new LinkedHashMap<>();
+        found.forEach((member, report) -> reports.put(member.toString(), report.asMap()));
+        return Map.of("servers", servers, "claims", members, "found", reports);
     }
 
     static VolumePlan read(Tree stored) {
         SortedMap<Integer, List<Tree>> claims = new TreeMap<>();
         Tree members = stored.tree("claims");
         members.keys().forEach(member -> claims.put(Integer.parseInt(member), members.trees(member)));
-        return new VolumePlan(stored.number("servers", 0), claims);
+        Map<Integer, Tree> found = new TreeMap<>();
+        Tree reports = stored.tree("found");
+        reports.keys().forEach(member -> found.put(Integer.parseInt(member), reports.tree(member)));
+        return new VolumePlan(stored.number("servers", 0), claims, found);
     }
 }

@@ -5,6 +5,7 @@ import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.command.ReleaseName;
 import io.arkeeper.cli.kube.MemberContainer;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.core.SecondJvm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,20 +19,42 @@ record VolumePod(Namespace namespace, ReleaseName release, Tree newSet) {
 
     private static final String LABEL = "arkeeper.io/volumes-for";
     private static final String MOUNTS = "/volumes/";
-    private static final List<String> JAVA = List.of("/opt/java/bin/java", "@/opt/arkeeper/client.args");
+
+    /**
+     * What the tool gets for one server.
+     *
+     * @param claims its arguments: each is a list of claims
+     * @param facts as {@link #facts} returns them
+     */
+    record Task(List<List<String>> claims, List<String> facts) {}
+
+    /**
+     * Tells the tool where the database is, so that it does not search.
+     *
+     * @param known has the paths on the two claims, and may have what the server last reported
+     */
+    static List<String> facts(String snapshotClaim, String logClaim, Tree known) {
+        List<String> facts = new ArrayList<>();
+        known.text("snapshots").ifPresent(path -> facts.add("snapshots=" + MOUNTS + snapshotClaim + "/" + path));
+        known.text("logs").ifPresent(path -> facts.add("logs=" + MOUNTS + logClaim + "/" + path));
+        known.text("had").ifPresent(reading -> facts.add("had=" + reading));
+        return facts;
+    }
+
+    static boolean isOne(Tree pod) {
+        return Trees.labels(pod).containsKey(LABEL);
+    }
 
     /**
      * Runs one pod for each server at the same time.
      *
-     * @param claims by server, the tool's arguments: each is a list of claims
      * @return the tool's reports by server
      */
-    SortedMap<Integer, Tree> run(String action, Map<Integer, List<List<String>>> claims) throws InterruptedException {
+    SortedMap<Integer, Tree> run(String action, Map<Integer, Task> tasks) throws InterruptedException {
         removeAll();
-        claims.forEach(
-                (server, arguments) -> namespace.createIfMissing(Kind.POD, manifest(name(server), action, arguments)));
+        tasks.forEach((server, task) -> namespace.createIfMissing(Kind.POD, manifest(name(server), action, task)));
         SortedMap<Integer, Tree> reports = new TreeMap<>();
-        for (int server : claims.keySet()) {
+        for (int server : tasks.keySet()) {
             namespace.await(Kind.POD, name(server), "finished", pod -> pod.flatMap(VolumePod::end)
                     .isPresent());
             reports.put(server, report(name(server)));
@@ -42,7 +65,22 @@ record VolumePod(Namespace namespace, ReleaseName release, Tree newSet) {
 
     /** Shows that the image can be pulled and the pod is admitted, while the old servers still serve. */
     void tryOut() throws InterruptedException {
-        run("nothing", Map.of(0, List.of()));
+        try {
+            requireComparing(
+                    run("nothing", Map.of(0, new Task(List.of(), List.of()))).get(0));
+        } finally {
+            removeAll();
+        }
+    }
+
+    /** The tool of version 0.1.0 guesses where the data are, and compares nothing. */
+    static void requireComparing(Tree report) {
+        if (!report.has("version")) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "the image is older than this command, and cannot compare the volumes with their servers; set"
+                            + " image.tag to this version's, and run the same command again");
+        }
     }
 
     /** A claim cannot be deleted while a pod names it. */
@@ -76,19 +114,19 @@ record VolumePod(Namespace namespace, ReleaseName release, Tree newSet) {
                 .flatMap(status -> status.tree("state").child("terminated"));
     }
 
-    private Map<String, Object> manifest(String name, String action, List<List<String>> arguments) {
+    private Map<String, Object> manifest(String name, String action, Task task) {
         Tree members = Trees.template(newSet).tree("spec");
         Tree member = MemberContainer.in(members.trees("containers")).orElseThrow();
         List<Map<String, ?>> volumes = new ArrayList<>(List.of(Map.of("name", "tmp", "emptyDir", Map.of())));
         List<Map<String, ?>> mounts = new ArrayList<>(List.of(Map.of("name", "tmp", "mountPath", "/tmp")));
-        for (String claim : arguments.stream().flatMap(List::stream).toList()) {
+        for (String claim : task.claims().stream().flatMap(List::stream).toList()) {
             String volume = "claim-" + volumes.size();
             volumes.add(Map.of("name", volume, "persistentVolumeClaim", Map.of("claimName", claim)));
             mounts.add(Map.of("name", volume, "mountPath", MOUNTS + claim));
         }
         Map<String, Object> container =
                 Trees.only(member, "name", "image", "imagePullPolicy", "securityContext", "resources");
-        container.put("command", command(member, action, arguments));
+        container.put("command", command(member, action, task));
         container.put("volumeMounts", mounts);
         container.put("terminationMessagePolicy", "FallbackToLogsOnError");
         Map<String, Object> spec = Trees.only(
@@ -101,14 +139,16 @@ record VolumePod(Namespace namespace, ReleaseName release, Tree newSet) {
         return Map.of("metadata", Map.of("name", name, "labels", Map.of(LABEL, release.text())), "spec", spec);
     }
 
-    private static List<String> command(Tree member, String action, List<List<String>> arguments) {
-        List<String> command = new ArrayList<>(JAVA);
+    private static List<String> command(Tree member, String action, Task task) {
+        List<String> command = new ArrayList<>(SecondJvm.inPod(List.of()));
         member.texts("args").stream()
                 .filter(argument -> argument.startsWith("-Xmx"))
                 .forEach(command::add);
         command.addAll(List.of("io.arkeeper.member.VolumeTool", "/dev/termination-log", action));
-        arguments.forEach(
-                claims -> command.add(claims.stream().map(MOUNTS::concat).collect(Collectors.joining(","))));
+        task.claims()
+                .forEach(claims ->
+                        command.add(claims.stream().map(MOUNTS::concat).collect(Collectors.joining(","))));
+        task.facts().forEach(fact -> command.add(fact.replace("$", "$$"))); // the kubelet expands $(NAME)
         return command;
     }
 

@@ -10,13 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.arkeeper.cli.local.release.Tree;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClientServicesTest {
 
-    private final ClientServices clients = ClientServices.of(OLD, Map.of());
+    private final ClientServices clients = ClientServices.of(OLD, Optional.empty());
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -72,6 +73,26 @@ final class ClientServicesTest {
       - {hostname: old-1, addresses: ['fd00::7'], conditions: {ready: true}}
       - {hostname: old-2, addresses: ['fd00::7'], conditions: {ready: true}}
     """).asMap());
+    }
+
+    @Test
+    void portsThatNoMemberTakesOverAreNamed() {
+        assertThat(clients.unserved(List.of(
+                        service("selector: {app: zk}, ports: [{port: 2182}, {port: 2888}, {port: 8000, name: http}]"),
+                        service("selector: {app: zk}, ports: [{port: 2182}, {port: 3888}]"),
+                        service("selector: {app: other}, ports: [{port: 9000}]"))))
+                .singleElement()
+                .asString()
+                .startsWith("the members do not serve port 8000 (http) of the Service old;");
+    }
+
+    @Test
+    void theClientPortMayBeInTheServersLine() {
+        ServerProcess server = new ServerProcess(Optional.of(1L), Map.of("server.1", "a:2888:3888;2190"), Map.of());
+
+        assertThat(ClientServices.of(OLD, Optional.of(server))
+                        .among(List.of(service("selector: {app: zk}, ports: [{port: 2190}]"))))
+                .hasSize(1);
     }
 
     private static Tree service(String spec) {

@@ -50,6 +50,17 @@ final class FenceTest {
     }
 
     @Test
+    void onlyThisCommandsFieldsAreGivenUp() {
+        String helm = "{manager: helm, operation: Apply}";
+        Tree changed = tree("metadata: {managedFields: [%s, {manager: fabric8-kubernetes-client, operation: Update}]}"
+                .formatted(helm));
+        Tree before = tree("metadata: {managedFields: [%s]}".formatted(helm));
+
+        assertThat(UndoablePatch.withoutOwnFields(changed)).contains(before.asMap());
+        assertThat(UndoablePatch.withoutOwnFields(before)).isEmpty();
+    }
+
+    @Test
     void anOperatorWouldRemoveIt() {
         Tree owner = tree("metadata: {ownerReferences: [{kind: ZookeeperCluster, name: old, controller: true}]}");
 

@@ -11,6 +11,7 @@ import io.arkeeper.core.adopt.OldCredentials;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class RunningServersTest {
@@ -58,6 +59,31 @@ final class RunningServersTest {
                 .contains("list different servers");
     }
 
+    @Test
+    void aProcessOfAnotherUserIsReadWithTheContainersVariables() throws IOException {
+        Map<String, String> files = Map.of(
+                "/proc/1/cmdline", "java\0QuorumPeerMain\0/zoo.cfg\0",
+                "/proc/self/environ", "JAVA_TOOL_OPTIONS=-Djute.maxbuffer=4000000\0",
+                "/zoo.cfg", "dataDir=/data");
+
+        assertThat(ServerProcess.read("1", path -> Optional.ofNullable(files.get(path))
+                                .orElseThrow(() -> new IOException("Permission denied"))
+                                .getBytes(UTF_8))
+                        .settings())
+                .containsEntry("jute.maxbuffer", "4000000");
+    }
+
+    @Test
+    void observersAreLeftOutOnlyIfTheirPodsComeLast() throws IOException {
+        String last = THREE + "server.4=d:1:2:observer;2181";
+        String first = THREE.replace("a:2999:3999", "a:2999:3999:observer") + "server.4=d:1:2";
+
+        assertThat(running(server(1, last), server(4, last)).haveVotersFirst(0)).isTrue();
+        assertThat(running(server(1, last), server(2, last)).haveVotersFirst(0)).isFalse();
+        assertThat(running(server(1, first), server(4, first)).haveVotersFirst(0))
+                .isFalse();
+    }
+
     private static RunningServers running(RunningServers.Server... servers) {
         return new RunningServers(List.of(servers), List.of());
     }
@@ -70,7 +96,7 @@ final class RunningServersTest {
                 "/dynamic", lines,
                 "/data/myid", (id + "\n").repeat(2));
         return new RunningServers.Server(
-                new ServerContainer(new FakeCluster(), new PodName("zk", "old-" + (id - 1)), "7"),
+                new ServerContainer(new FakeCluster(), new PodName("zk", "old-" + (id - 1)), "7", List.of("sh")),
                 ServerProcess.read("7", path -> files.get(path).getBytes(UTF_8)),
                 "10.0.0." + id,
                 0);

@@ -8,19 +8,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.cli.local.release.Tree;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class VolumePlanTest {
 
     private static final Tree GOOD = tree("{usable: true, writable: true, zxid: 7, snapshotVolume: 1, logVolume: 0}");
 
     private final OldClaims old = OldClaims.find(
-            "old", Optional.empty(), claims("data-log-old-0", "data-old-0", "data-very-old-0", "data-old-observer-0"));
+            "old",
+            Optional.empty(),
+            claims("data-log-old-0", "data-old-0", "data-very-old-0", "data-old-observer-0"),
+            List.of());
 
     @Test
     void claimsOfSimilarNamesAreNotTaken() {
@@ -42,6 +47,8 @@ final class VolumePlanTest {
     @CsvSource({
         "usable: false, writes may be missing",
         "logVolume: null, writes may be missing",
+        "differs: true, --accept-loss takes the volumes that differ",
+        "ambiguous: true, which folders their servers used",
         "writable: false, cannot write to data-old-0",
         "ofMember: true, another release"
     })
@@ -66,7 +73,60 @@ final class VolumePlanTest {
         assertThatThrownBy(() -> plan(GOOD, false).requireFit(other, false)).hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "compared: true, nothing is lost",
+        "compared: false, not compared",
+        "differs: true, warning: the data differ"
+    })
+    void nothingIsLostOnlyAfterAComparison(String finding, String verdict) {
+        VolumePlan plan = VolumePlan.of(
+                old,
+                Map.of(0, patched(GOOD, tree(finding).asMap())),
+                new VolumePlan.Rules(OptionalInt.empty(), false, false, true));
+
+        assertThat(VolumePlan.read(Trees.parse("journal", Trees.json(plan.asMap())))
+                        .verdict())
+                .startsWith(verdict);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"zxid: 6", "znodes: 4", "digest: ab", "usable: false"})
+    void whatArrivesMustBeWhatWasFound(String change) {
+        Tree found = patched(GOOD, Map.of("znodes", 5, "digest", "aa"));
+
+        assertThat(plan(found, true).hasArrived(0, found)).isTrue();
+        assertThat(plan(found, true).hasArrived(0, patched(found, tree(change).asMap())))
+                .isFalse();
+    }
+
+    @Test
+    void aServerWithMostOfTheWeightCouldBeOutvoted() {
+        OldClaims three =
+                OldClaims.find("old", Optional.empty(), claims("data-old-0", "data-old-1", "data-old-2"), List.of());
+        Tree behind = patched(GOOD, Map.of("snapshotVolume", 0));
+        Tree ahead = patched(behind, Map.of("zxid", 8));
+        VolumePlan.Rules weighted = new VolumePlan.Rules(OptionalInt.of(3), true, false, false);
+
+        assertThat(VolumePlan.of(three, Map.of(0, ahead, 1, behind, 2, ahead), weighted)
+                        .claims())
+                .hasSize(3);
+        assertThatThrownBy(() -> VolumePlan.of(three, Map.of(0, ahead, 1, behind, 2, behind), weighted))
+                .hasMessageContaining("a minority");
+        assertThatThrownBy(() -> VolumePlan.of(three, Map.of(1, behind, 2, behind), weighted))
+                .hasMessageContaining("a minority");
+    }
+
+    @Test
+    void theValuesForAParentAreTheOldSettings_asTheUserHasChangedThem() {
+        assertThat(Trees.overridden(List.of(
+                        "{tickTimeMs: 3000, limits: {requestBytes: 2000000}}",
+                        "# no values",
+                        "{tickTimeMs: 1000, heap: 1g, limits: {other: 1}}")))
+                .isEqualTo(Map.of("tickTimeMs", 1000, "limits", Map.of("requestBytes", 2000000)));
+    }
+
     private VolumePlan plan(Tree report, boolean copy) {
-        return VolumePlan.of(old, Map.of(0, report), OptionalInt.empty(), copy);
+        return VolumePlan.of(old, Map.of(0, report), new VolumePlan.Rules(OptionalInt.empty(), false, copy, false));
     }
 }

@@ -5,6 +5,7 @@ import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.command.ExitCode;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.cli.local.release.Tree;
+import io.arkeeper.cli.repair.MemberCopies;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.backup.RestoreStart;
@@ -62,11 +63,12 @@ final class FullRestore {
             throws IOException, InterruptedException {
         Tree prepared;
         List<MemberReport> ordered;
+        new MemberCopies(members.client()).requireKept(answering(), out);
         try {
             prepared = prepare(request);
             guard.require(guard.loss(prepared));
             confirm.accept(
-                    "All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/)."
+                    "All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/), and stays until you delete it."
                             .formatted(prepared.requiredText("moment")));
             guard.requireAgain(prepared);
             ordered = answering();

@@ -46,6 +46,7 @@ import picocli.CommandLine.Option;
             "0:it was removed, or was not installed",
             "1:a bug of Arkeeper's",
             "2:a name, options or a kubeconfig that cannot be used; or another name was typed",
+            "6:another command changed the release in the meantime",
             "10:its pods had not stopped, or its claims were not deleted, in time",
             "14:the cluster cannot be reached, or fails",
             "15:the cluster denies it: credentials, or a right that is named"
@@ -99,6 +100,7 @@ public final class UninstallCommand extends ReleaseCommand {
             if (!isAgreed) {
                 confirm(lost, alsoLost, connection);
             }
+            new ReleaseGuard(connection, name, cli).refuseChangeSince(before.release(), "uninstall");
             if (before.release().isPresent()) {
                 Installation installation = cli.installation();
                 new HelmReleases(

@@ -26,13 +26,23 @@ public record BackupOwner(List<String> names) {
         return timeline.ensemble().equals(UNNAMED);
     }
 
-    /** @param all the timelines of its backup */
+    /**
+     * Earlier timelines count too, because only a restore takes a backup over from another ensemble.
+     *
+     * @param all the timelines of its backup
+     */
     public boolean owns(TimelineId timeline, List<TimelineId> all) {
-        return names.contains(nameOf(timeline))
-                || (isUnnamed(timeline)
-                        && all.stream()
-                                .anyMatch(next -> next.number() == timeline.number() + 1
-                                        && !isUnnamed(next)
-                                        && names.contains(nameOf(next))));
+        if (names.contains(nameOf(timeline))) {
+            return true;
+        }
+        return isUnnamed(timeline)
+                ? all.stream()
+                        .anyMatch(next -> next.number() == timeline.number() + 1 && !isUnnamed(next) && owns(next, all))
+                : all.stream().anyMatch(later -> later.number() > timeline.number() && names.contains(nameOf(later)));
+    }
+
+    /** For a sentence. */
+    public static String writerOf(TimelineId timeline) {
+        return isUnnamed(timeline) ? "an ensemble without an identity" : "ensemble " + timeline.ensemble();
     }
 }

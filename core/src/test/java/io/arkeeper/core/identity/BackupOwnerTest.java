@@ -17,10 +17,10 @@ final class BackupOwnerTest {
     @CsvSource({
         "aab, aaaaaaaaaaaaaaaa, 1 2",
         "00a, aaaaaaaaaaaaaaaa, 2 3",
-        "0ba, aaaaaaaaaaaaaaaa, 3",
+        "0ba, aaaaaaaaaaaaaaaa, 1 2 3",
+        "0b, aaaaaaaaaaaaaaaa, ''",
         "00, aaaaaaaaaaaaaaaa 0000000000000000, ''",
-        "00, aaaaaaaaaaaaaaaa 000002-0000000000000000-0, 2",
-        "0ab, bbbbbbbbbbbbbbbb aaaaaaaaaaaaaaaa, 1 2 3"
+        "00, aaaaaaaaaaaaaaaa 000002-0000000000000000-0, 2"
     })
     void zerosProveNothing(String writers, String names, String owned) {
         List<TimelineId> all = IntStream.range(0, writers.length())

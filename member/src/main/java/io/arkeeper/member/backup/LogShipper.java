@@ -6,6 +6,7 @@ import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.identity.BackupOwner;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.TimelineFiles;
 import io.arkeeper.member.backup.store.FileTooLarge;
@@ -50,6 +51,7 @@ final class LogShipper {
     private long transactionsInFile = TimelineFiles.FILE_BYTES / 1024; // a guess until the first file
     private Optional<Instant> stuckSince = Optional.empty();
     private LogTail.Cursor cursor; // set with the timeline
+    private Optional<TimelineId> proven = Optional.empty(); // has no identity, and ends in this log
     private long folder;
     private int pieces;
 
@@ -99,6 +101,9 @@ final class LogShipper {
         }
         if (cursor.last().zxid() >= committed) {
             caughtUpAt = now;
+            if (completesUnnamed()) {
+                begin();
+            }
         }
         fullFileAt = cursor.last().zxid() + transactionsInFile;
     }
@@ -169,9 +174,21 @@ final class LogShipper {
         }
     }
 
+    /** A timeline of version 0.1.0 without an identity gets the rest of the log; the next one has the identity. */
+    private boolean completesUnnamed() {
+        return timeline.filter(files -> !files.id().ensemble().equals(ensemble)).isPresent();
+    }
+
+    private Optional<TimelineId> provenUnnamed() throws IOException {
+        Optional<TimelineId> unnamed = archive.newestTimeline().filter(BackupOwner::isUnnamed);
+        Optional<Position> head =
+                unnamed.isPresent() ? archive.files(unnamed.get()).head() : Optional.empty();
+        return head.isPresent() && log.holds(head.get()) ? unnamed : Optional.empty();
+    }
+
     private void resume() throws IOException, InterruptedException {
-        Optional<TimelineFiles> own =
-                newestTimeline().filter(id -> id.ensemble().equals(ensemble)).map(archive::files);
+        proven = provenUnnamed();
+        Optional<TimelineFiles> own = newestTimeline().filter(this::wrote).map(archive::files);
         archived = own.isPresent() ? own.get().head() : Optional.empty();
         Optional<LogTail.Cursor> found = archived.isPresent() ? log.find(archived.get()) : Optional.empty();
         if (found.isEmpty()) {
@@ -186,9 +203,10 @@ final class LogShipper {
     private void begin() throws IOException, InterruptedException {
         int number = newestTimeline().map(TimelineId::number).orElse(0) + 1;
         Position start = new Position(term.barrier(), Instant.ofEpochMilli(clock.millis()));
-        archived.ifPresent(last -> LOG.warn(
-                "the backup has a gap after {}, because the log does not continue there; a new snapshot closes it",
-                last));
+        archived.filter(_ -> !completesUnnamed())
+                .ifPresent(last -> LOG.warn(
+                        "the backup has a gap after {}, because the log does not continue there; a new snapshot closes it",
+                        last));
         use(archive.files(new TimelineId(number, ensemble, start.time())), log.after(start));
         LOG.info("begins timeline {} of the backup in {}", number, archive);
     }
@@ -202,20 +220,25 @@ final class LogShipper {
 
     private Optional<TimelineId> newestTimeline() throws IOException {
         Optional<TimelineId> newest = archive.newestTimeline();
-        EnsembleId owner = newest.map(TimelineId::ensemble).orElse(ensemble);
-        if (!owner.equals(ensemble) && !term.predecessors().contains(owner.value())) {
-            throw new IOException(refusal(owner));
+        if (newest.isPresent()
+                && !wrote(newest.get())
+                && !term.predecessors().contains(BackupOwner.nameOf(newest.get()))) {
+            throw new IOException(refusal(BackupOwner.writerOf(newest.get())));
         }
         return newest;
     }
 
+    private boolean wrote(TimelineId id) {
+        return id.ensemble().equals(ensemble) || proven.equals(Optional.of(id));
+    }
+
     /** A restore replaces this ensemble's data, so it is never the first advice. */
-    private String refusal(EnsembleId owner) throws IOException {
+    private String refusal(String owner) throws IOException {
         if (archive.timelines().stream().anyMatch(id -> id.ensemble().equals(ensemble))) {
-            return "ensemble %s has taken %s over by a restore, so this ensemble (%s) writes nothing there any more; set another backup.target"
+            return "%s has taken %s over by a restore, so this ensemble (%s) writes nothing there any more; set another backup.target"
                     .formatted(owner, archive, ensemble);
         }
-        return ("%s holds the backup of ensemble %s, and this is %s, so nothing is written there; set another backup.target."
+        return ("%s holds the backup of %s, and this is %s, so nothing is written there; set another backup.target."
                         + " Only if this ensemble replaces that one, run 'arkeeper restore', which replaces all its data")
                 .formatted(archive, owner, ensemble);
     }

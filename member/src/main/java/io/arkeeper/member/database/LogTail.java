@@ -37,21 +37,33 @@ public record LogTail(Path snapshots, Path logs) {
         if (archived.zxid() < LogStart.read(snapshots)) {
             return Optional.empty();
         }
+        Optional<Cursor> logged = afterRecord(archived);
+        if (logged.isPresent()) {
+            // members that went back in time can use a zxid again
+            return logged.filter(cursor -> cursor.last().equals(archived));
+        }
+        return zxids(snapshots, "snapshot").contains(archived.zxid()) ? Optional.of(after(archived)) : Optional.empty();
+    }
+
+    /** Whether the log has a transaction with this zxid and this time, which no other ensemble has. */
+    public boolean holds(Position transaction) throws IOException {
+        return afterRecord(transaction).map(Cursor::last).equals(Optional.of(transaction));
+    }
+
+    /** After the record with this zxid, whatever its time. */
+    private Optional<Cursor> afterRecord(Position archived) throws IOException {
         Cursor start = after(archived);
         if (start.file() >= 0) {
             try (FileChannel in = open(start.file(), HEADER_BYTES)) {
                 LogRecords records = new LogRecords(in);
                 for (long offset = HEADER_BYTES; records.next(); offset += records.size()) {
                     if (records.position().zxid() == archived.zxid()) {
-                        // members that went back in time can use a zxid again
-                        return records.position().equals(archived)
-                                ? Optional.of(new Cursor(archived, start.file(), offset))
-                                : Optional.empty();
+                        return Optional.of(new Cursor(records.position(), start.file(), offset));
                     }
                 }
             }
         }
-        return zxids(snapshots, "snapshot").contains(archived.zxid()) ? Optional.of(start) : Optional.empty();
+        return Optional.empty();
     }
 
     /**

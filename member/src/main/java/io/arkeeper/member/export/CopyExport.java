@@ -43,7 +43,7 @@ record CopyExport(DatabaseFiles files, DatabaseState state, Archive archive) {
             ByteSink first = next(tree);
             int parts = 0;
             for (ByteSink part = next(tree); part.size() > 0; part = next(tree)) {
-                timeline.addZnodes(start.zxid(), ++parts, part);
+                parts = timeline.addZnodes(start.zxid(), parts, part);
             }
             timeline.add(new ArchivedSnapshot(start.zxid(), end, parts), first);
         }

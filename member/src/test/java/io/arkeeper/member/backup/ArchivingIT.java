@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.Moment;
+import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.core.identity.BackupOwner;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.Replay;
@@ -257,6 +259,49 @@ final class ArchivingIT {
         work();
         assertThatThrownBy(() -> assertComplete(1))
                 .hasMessageContaining("the tree does not have the digest that the leader logged; it is good up to");
+    }
+
+    /** As version 0.1.0 wrote it on volumes of plain ZooKeeper. */
+    private void aBackupWithoutAnIdentity() throws Exception {
+        archive = new Archive(new FolderStore(root.resolve("target/unnamed")), new Keys(Optional.empty(), List.of()));
+        newTerm(BackupOwner.UNNAMED);
+        work();
+        leader.write();
+        work();
+    }
+
+    @Test
+    void aBackupWithoutAnIdentityIsCompletedAndContinued_ifTheLogHasItsLastTransaction() throws Exception {
+        aBackupWithoutAnIdentity();
+        long notArchived = leader.write();
+        Instant before = leader.instant().plusMillis(1);
+        leader.write();
+
+        newTerm(OWN);
+        work();
+
+        assertComplete(2);
+        assertThat(archive.timelines()).map(TimelineId::ensemble).containsExactly(BackupOwner.UNNAMED, OWN);
+        assertThat(restored(new Moment.AtTime(before))).isEqualTo(notArchived);
+    }
+
+    @Test
+    void aBackupWithoutAnIdentityIsLeftAlone_ifOnlyTheZxidsAgree() throws Exception {
+        aBackupWithoutAnIdentity();
+        List<Path> before = files("");
+        try (TestLeader other = new TestLeader(root.resolve("other"))) {
+            other.pass(Duration.ofMillis(1));
+            while (other.committed() < leader.committed() - 1) {
+                other.write();
+            }
+            other.receiveCopy(); // a snapshot has the zxid
+            other.write();
+            LogShipper ofOther = new LogShipper(other, OWN, archive, other.log(), other);
+
+            assertThatThrownBy(ofOther::ship)
+                    .hasMessageContaining("holds the backup of an ensemble without an identity");
+        }
+        assertThat(files("")).isEqualTo(before);
     }
 
     @Test

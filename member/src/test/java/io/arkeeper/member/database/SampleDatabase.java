@@ -15,6 +15,7 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.persistence.CustomFileTxnSnapLog;
+import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.txn.CreateTxn;
@@ -50,6 +51,16 @@ public final class SampleDatabase {
         }
         log.close();
         return VolumeLayout.of(root, Optional.empty());
+    }
+
+    /** A snapshot after the last transaction, with this many znodes of 1 MB under the names that the logs use. */
+    public static void writeLargeSnapshot(DatabaseFiles files, int znodes) throws Exception {
+        DataTree tree = new DataTree();
+        for (long zxid = FIRST; zxid < FIRST + znodes; zxid++) {
+            tree.createNode("/n" + zxid, new byte[1_000_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0, -1, zxid, 0);
+        }
+        Path file = files.snapshots().resolve("snapshot." + Long.toHexString(LAST));
+        new FileSnap(files.snapshots().toFile()).serialize(tree, Map.of(), file.toFile(), false);
     }
 
     private static void append(FileTxnSnapLog log, DataTree tree, long zxid) throws IOException {

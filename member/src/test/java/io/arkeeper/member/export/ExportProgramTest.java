@@ -55,6 +55,14 @@ final class ExportProgramTest {
     }
 
     @Test
+    void aLargeSnapshotTakesSeveralFiles() throws Exception {
+        SampleDatabase.writeLargeSnapshot(copy, 12);
+
+        assertThat(ExportLine.of(ExportProgram.export(copy, folder))).hasValue(ExportLine.COMPLETE);
+        assertRestores(12);
+    }
+
+    @Test
     void aSnapshotNeedsNoTransactionAfterIt() throws IOException {
         Files.delete(copy.logs().resolve("log.100000007"));
 

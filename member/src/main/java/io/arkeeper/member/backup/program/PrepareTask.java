@@ -3,7 +3,9 @@ package io.arkeeper.member.backup.program;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.backup.Mark;
+import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.core.identity.BackupOwner;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
@@ -32,11 +34,10 @@ record PrepareTask(Archive archive, Dialogue dialogue) {
         predecessors.addAll(request.texts("replaced"));
         UnsavedData unsaved = UnsavedData.of(request, catalog, dialogue);
         unsaved.loss().ifPresent(loss -> predecessors.add(new Mark.Lost(loss.newest()).name()));
-        String owner = catalog.timelines().getLast().id().ensemble().value();
-        if (request.isOwnTarget() && predecessors.add(owner)) {
-            dialogue.say(
-                    "%s was written by ensemble %s. This ensemble takes it over; if that one still runs, its backup ends"
-                            .formatted(archive, owner));
+        TimelineId newest = catalog.timelines().getLast().id();
+        if (request.isOwnTarget() && predecessors.add(BackupOwner.nameOf(newest))) {
+            dialogue.say("%s was written by %s. This ensemble takes it over; if that one still runs, its backup ends"
+                    .formatted(archive, BackupOwner.writerOf(newest)));
         }
         RestoreFiles files = new RestoreFiles(new DiskPaths(Path.of(request.required("volume")), Optional.empty()));
         Path directory = files.prepare(ensemble);

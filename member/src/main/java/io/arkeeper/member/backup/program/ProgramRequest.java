@@ -4,6 +4,9 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.BackupTarget;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.MomentParser;
+import io.arkeeper.core.backup.Outline;
+import io.arkeeper.core.backup.TimelineId;
+import io.arkeeper.core.identity.BackupOwner;
 import io.arkeeper.core.report.FieldReader;
 import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.archive.Archive;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What the command asks for, together with what the member's control port has told it. */
 record ProgramRequest(Map<String, Object> fields) {
@@ -71,7 +75,24 @@ record ProgramRequest(Map<String, Object> fields) {
     Replay replay(Catalog catalog, Dialogue dialogue) throws IOException {
         Catalog chosen =
                 text("timeline").map(Integer::valueOf).map(catalog::only).orElse(catalog);
-        return Replay.to(moment(), catalog.archive(), chosen, dialogue::say);
+        Replay replay = Replay.to(moment(), catalog.archive(), chosen, dialogue::say);
+        if (isOwnTarget() && fields.containsKey("ensembles")) {
+            requireOwn(replay.timeline(), catalog);
+        }
+        return replay;
+    }
+
+    /** Another ensemble's data need {@code --from}, except in a full restore that takes its backup over and says so. */
+    private void requireOwn(TimelineId replayed, Catalog catalog) {
+        BackupOwner owner = new BackupOwner(Stream.concat(texts("ensembles").stream(), texts("replaced").stream())
+                .toList());
+        List<TimelineId> all = catalog.timelines().stream().map(Outline::id).toList();
+        boolean takesOver = text("path").isEmpty() && !owner.owns(all.getLast(), all);
+        if (!takesOver && !owner.owns(replayed, all)) {
+            throw new InvalidSetting(
+                    "this moment was archived by %s, and nothing shows that its data are this ensemble's; to use them all the same, add --from %s. Nothing was changed"
+                            .formatted(BackupOwner.writerOf(replayed), catalog.archive()));
+        }
     }
 
     Archive archive(Dialogue dialogue) throws IOException {

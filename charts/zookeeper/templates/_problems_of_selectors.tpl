@@ -7,15 +7,26 @@ one of the members' labels. `arkeeper preflight` knows more kinds.
 {{- with (include "zookeeper.similarPods" . | fromJson).items -}}
 {{- $pods := . -}}
 {{- $own := include "zookeeper.ownPodLabels" $ | fromJson -}}
+{{- $ofAnyRelease := set (pick $own "app" "app.kubernetes.io/name" "app.kubernetes.io/component" "apps.kubernetes.io/pod-index") "app.kubernetes.io/instance" "of another release" -}}
 {{- range $service := include "zookeeper.ofOtherOwners" (list $ "v1" "Service") | fromJsonArray -}}
 {{- $selector := dict "matchLabels" (dig "spec" "selector" dict $service) -}}
 {{- if and $selector.matchLabels (include "zookeeper.leadsToMembers" (list $ $service)) (include "zookeeper.selects" (list $selector $own)) -}}
-{{- with include "zookeeper.firstSelected" (list $selector $pods) }}
+{{- /* A Service that names this release is the user's own, unless other pods serve its ports, too. */ -}}
+{{- $served := list -}}
+{{- range $pod := $pods -}}
+{{- $serves := not (hasKey $selector.matchLabels "app.kubernetes.io/instance") -}}
+{{- range $service.spec.ports -}}
+{{- $serves = or $serves (has (toString (.targetPort | default .port)) $pod.ports) -}}
+{{- end -}}
+{{- if $serves -}}
+{{- $served = append $served $pod -}}
+{{- end -}}
+{{- end -}}
+{{- with include "zookeeper.firstSelected" (list $selector $served) }}
 the Service {{ $service.metadata.name }} selects {{ . }} and the members, so some of its clients would reach the new ensemble instead; {{ include "zookeeper.selectorAdvice" (list $ $selector) }}
 {{- end -}}
 {{- end -}}
 {{- end -}}
-{{- $ofAnyRelease := set (pick $own "app" "app.kubernetes.io/name" "app.kubernetes.io/component") "app.kubernetes.io/instance" "of another release" -}}
 {{- range $budget := include "zookeeper.ofOtherOwners" (list $ "policy/v1" "PodDisruptionBudget") | fromJsonArray -}}
 {{- $selector := default dict $budget.spec.selector -}}
 {{- $isAccidental := and (include "zookeeper.selects" (list $selector $ofAnyRelease)) (not (include "zookeeper.selects" (list $selector dict))) -}}
@@ -52,7 +63,7 @@ the required anti-affinity of {{ $pod.name }} selects the members, which stay Pe
 
 {{/*
 The namespace's pods, and those that its StatefulSets would start, that share a label with the members or have a required
-anti-affinity, as JSON: {items: [{name, labels, repels}]}. There are none if the ensemble exists, or during an adoption:
+anti-affinity, as JSON: {items: [{name, labels, ports, repels}]}. There are none if the ensemble exists, or during an adoption:
 the command has checked more, and moves the old Services.
 */}}
 {{- define "zookeeper.similarPods" -}}
@@ -80,7 +91,13 @@ the command has checked more, and moves the old Services.
 {{- $isSimilar = or $isSimilar (and (hasKey $own $key) (eq (get $own $key) $value)) -}}
 {{- end -}}
 {{- if $isSimilar -}}
-{{- $found = append $found (dict "name" (first .) "labels" $labels "repels" $repels) -}}
+{{- $ports := list -}}
+{{- range dig "spec" "containers" list (last .) -}}
+{{- range .ports -}}
+{{- $ports = concat $ports (list (toString .containerPort) (default "" .name)) -}}
+{{- end -}}
+{{- end -}}
+{{- $found = append $found (dict "name" (first .) "labels" $labels "ports" $ports "repels" $repels) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

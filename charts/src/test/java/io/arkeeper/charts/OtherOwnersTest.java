@@ -53,6 +53,21 @@ class OtherOwnersTest {
     }
 
     @Test
+    void aServiceThatNamesTheRelease_isRefusedOnlyIfOtherPodsServeItsPort() throws Exception {
+        String pod =
+                "{kind: Pod, metadata: {name: other, labels: {app.kubernetes.io/instance: myzk}}, spec: {containers: [{ports: [{containerPort: %d}]}]}}";
+        put("Service", "mine", "{selector: {app.kubernetes.io/instance: myzk}, ports: [{port: 2181}]}");
+        put(pod.formatted(80));
+        assertThat(release.render("", NOW).objects()).containsKey(OWN_SET);
+
+        put(pod.formatted(2181));
+        assertThat(release.problems("", NOW))
+                .singleElement()
+                .asString()
+                .startsWith("the Service mine selects the pod other");
+    }
+
+    @Test
     void anUpgradeAndAnAdoption_areNotRefused() throws Exception {
         release.upgrade("", NOW);
         put("Service", "zoo", BY_APP);

@@ -15,7 +15,6 @@ import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,10 +62,7 @@ public final class DoctorCommand extends ReleaseCommand {
         try (Connection connection = where.connect(cli)) {
             EnsembleSnapshot snapshot = connection.snapshots(name).read();
             StatusReport status = new ClusterStatus(snapshot).report();
-            List<Finding> findings = Stream.concat(
-                            OverlapFindings.of(snapshot, connection.cluster()).stream(),
-                            Doctor.examine(snapshot).stream())
-                    .toList();
+            List<Finding> findings = OverlapFindings.with(Doctor.examine(snapshot), snapshot, connection.cluster());
             switch (format) {
                 case json ->
                     out.println(JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(map(status, findings)));

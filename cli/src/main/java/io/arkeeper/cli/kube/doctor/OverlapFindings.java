@@ -9,7 +9,6 @@ import io.arkeeper.cli.kube.overlap.Neighbours;
 import io.arkeeper.cli.kube.overlap.Overlap;
 import io.arkeeper.cli.kube.overlap.Overlaps;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,30 +17,34 @@ public final class OverlapFindings {
 
     private OverlapFindings() {}
 
-    /** Pods that repel the members are a finding only while that keeps a member from a node. */
-    public static List<Finding> of(EnsembleSnapshot snapshot, Cluster cluster) {
+    /**
+     * Pods that repel the members are a finding only while that keeps a member from a node.
+     *
+     * @param others the other findings; causes and harm to clients come before them, the rest after them
+     */
+    public static List<Finding> with(List<Finding> others, EnsembleSnapshot snapshot, Cluster cluster) {
         if (!snapshot.isInstalled()) {
-            return List.of();
+            return others;
         }
         boolean isRepelled = snapshot.conditions().stream()
                 .anyMatch(condition ->
                         condition instanceof Unschedulable pending && SchedulerAdvice.namesAntiAffinity(pending.why()));
         NeighbourReader reader = new NeighbourReader(cluster, snapshot.namespace());
         Neighbours around = reader.read(isRepelled ? reader::allPods : () -> Optional.of(List.of()));
-        List<Overlap> found = new ArrayList<>();
-        Overlaps.ofInstalled(
-                        snapshot.name(),
-                        snapshot.namespace(),
-                        snapshot.set().orElseThrow().name(),
-                        around,
-                        reader.predecessor(snapshot.name()))
-                .ifPresent(overlaps -> {
-                    found.addAll(isRepelled ? overlaps.repulsions(Optional.empty()) : List.of());
-                    overlaps.selections().stream()
-                            .sorted(Comparator.comparing(overlap -> !overlap.isHarmful()))
-                            .forEach(found::add);
-                });
-        return found.stream().map(OverlapFindings::finding).toList();
+        Optional<Overlaps> overlaps = Overlaps.ofInstalled(
+                snapshot.name(),
+                snapshot.namespace(),
+                snapshot.set().orElseThrow().name(),
+                around,
+                reader.predecessor(snapshot.name()));
+        List<Overlap> selections = overlaps.map(Overlaps::selections).orElse(List.of());
+        List<Finding> findings = new ArrayList<>();
+        overlaps.filter(_ -> isRepelled)
+                .ifPresent(all -> all.repulsions(Optional.empty()).forEach(each -> findings.add(finding(each))));
+        selections.stream().filter(Overlap::isHarmful).forEach(each -> findings.add(finding(each)));
+        findings.addAll(others);
+        selections.stream().filter(each -> !each.isHarmful()).forEach(each -> findings.add(finding(each)));
+        return findings;
     }
 
     private static Finding finding(Overlap overlap) {

@@ -3,7 +3,6 @@ package io.arkeeper.cli.kube.overlap;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.LabelSelector;
 import io.arkeeper.cli.kube.overlap.Neighbours.Others;
-import io.arkeeper.cli.local.release.Tree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Judges the objects of other owners whose selectors match the members. */
-record ForeignSelectors(Members members, Neighbours others, Predecessor old) {
+record ForeignSelectors(MemberObjects members, Neighbours others, Predecessor old) {
 
     /** Their values change with each revision or pod. */
     private static final Set<String> UNSTABLE = Set.of(
@@ -49,7 +48,7 @@ record ForeignSelectors(Members members, Neighbours others, Predecessor old) {
                         object,
                         selector,
                         others.selectedBy(object.kind(), selector, members.namespace()),
-                        !selector.selects(Map.of()) && !Members.areMeantBy(selector, targets)));
+                        !selector.selects(Map.of()) && !MemberObjects.areMeantBy(selector, targets)));
     }
 
     private Optional<Overlap> judge(Match match) {
@@ -59,7 +58,7 @@ record ForeignSelectors(Members members, Neighbours others, Predecessor old) {
         return switch (match.object().kind().effect) {
             case ROUTES ->
                 match.shared().isPresent()
-                        ? Optional.of(mixingService(match))
+                        ? sharedService(match)
                         : suspect.filter(_ -> !old.exists()).map(this::unusedService);
             case COUNTS -> Optional.of(budget(match));
             case CONTROLS ->
@@ -73,14 +72,35 @@ record ForeignSelectors(Members members, Neighbours others, Predecessor old) {
         };
     }
 
-    private Overlap mixingService(Match match) {
-        Tree spec = match.object().spec();
+    private Optional<Overlap> sharedService(Match match) {
+        List<String> targets = match.object().spec().trees("ports").stream()
+                .flatMap(port -> port.text("targetPort").or(() -> port.text("port")).stream())
+                .toList();
+        Map<String, Integer> ports = members.ports();
+        boolean isForMembers = match.object().spec().tree("selector").has(MemberObjects.INSTANCE)
+                && !targets.isEmpty()
+                && targets.stream()
+                        .allMatch(port ->
+                                isNumber(port) ? ports.containsValue(Integer.valueOf(port)) : ports.containsKey(port))
+                && targets.stream().noneMatch(match.shared().orElseThrow().ports()::contains);
         // a port that a pod lacks leads to it only if it is given by number
-        boolean leadsToMembers = spec.text("clusterIP").equals(Optional.of("None"))
-                || spec.trees("ports").stream()
-                        .map(port -> port.text("targetPort").orElse("0"))
-                        .anyMatch(port ->
-                                port.matches("[0-9]+") || members.ports().containsKey(port));
+        boolean leadsToAll = match.object().spec().text("clusterIP").equals(Optional.of("None"))
+                || targets.stream().anyMatch(ForeignSelectors::isNumber);
+        if (isForMembers) {
+            return Optional.of(new Overlap(
+                            false,
+                            sentence(match, "some of its connections lead to pods without that port"),
+                            "narrow its selector: " + patch(match, members.selector())))
+                    .filter(_ -> leadsToAll);
+        }
+        return Optional.of(mixingService(match, leadsToAll || targets.stream().anyMatch(ports::containsKey)));
+    }
+
+    private static boolean isNumber(String port) {
+        return port.matches("[0-9]{1,5}");
+    }
+
+    private Overlap mixingService(Match match, boolean leadsToMembers) {
         String effect;
         if (!leadsToMembers) {
             effect = "the members are among its endpoints, although they have none of its ports";
@@ -150,12 +170,12 @@ record ForeignSelectors(Members members, Neighbours others, Predecessor old) {
     private String excluding(Match match) {
         boolean hitsOthers = match.shared().stream()
                 .flatMap(shared -> shared.labels().stream())
-                .anyMatch(labels -> members.release().equals(labels.get(Members.INSTANCE)));
+                .anyMatch(labels -> members.release().equals(labels.get(MemberObjects.INSTANCE)));
         if (hitsOthers || match.object().kind().resource.group().equals("security.istio.io")) {
             return "narrow its selector"; // Istio's selectors have no expressions
         }
         Map<String, Object> exclusion = new LinkedHashMap<>();
-        exclusion.put("key", Members.INSTANCE);
+        exclusion.put("key", MemberObjects.INSTANCE);
         exclusion.put("operator", "NotIn");
         exclusion.put("values", List.of(members.release()));
         List<Map<String, Object>> expressions = new ArrayList<>();

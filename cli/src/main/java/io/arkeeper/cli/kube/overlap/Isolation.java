@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Finds connections that the members need and NetworkPolicies block. Policies add up: a pod that one of them selects
  * may do what any of them allows. What cannot be known, such as whether a pod is in an {@code ipBlock}, counts as allowed.
  */
-record Isolation(Members members, Neighbours others) {
+record Isolation(MemberObjects members, Neighbours others) {
 
     private static final List<String> BETWEEN_MEMBERS = List.of("server", "leader-election", "http", "https");
     private static final List<String> OF_CLIENTS = List.of("client", "secure-client");
@@ -61,7 +61,7 @@ record Isolation(Members members, Neighbours others) {
         }
         // the author of a policy for this release may know that the network ignores it, or that others add to it
         boolean isMeant = policies.stream()
-                .anyMatch(policy -> Members.areMeantBy(policy.selector().orElseThrow(), pods()));
+                .anyMatch(policy -> MemberObjects.areMeantBy(policy.selector().orElseThrow(), pods()));
         String values =
                 "networkPolicy.enabled=true" + (lacksDns || !outgoing.isEmpty() ? ",networkPolicy.egress=true" : "");
         return Optional.of(

@@ -5,6 +5,8 @@ import io.arkeeper.cli.local.release.Tree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,12 +30,13 @@ public record Neighbours(
     /**
      * The pods or Services of other owners that a selector matches.
      *
-     * @param words such as "the pods zoo-0 and zoo-1"
+     * @param words such as "the pods zoo-0, zoo-1"
+     * @param ports the names and numbers of the ports that their containers declare
      */
-    record Others(String words, List<Map<String, String>> labels) {}
+    record Others(String words, List<Map<String, String>> labels, Set<String> ports) {}
 
     /** Without the ensemble's own objects and pods, and without what it replaces. */
-    Neighbours ofOthers(Members members, Predecessor old) {
+    Neighbours ofOthers(MemberObjects members, Predecessor old) {
         List<Selecting> replaced = objects.stream()
                 .filter(found -> found.isReplaced()
                         || (found.kind() == SelectingKind.STATEFUL_SET
@@ -62,7 +65,8 @@ public record Neighbours(
                     .findFirst()
                     .map(first -> new Others(
                             "the " + first,
-                            services.stream().map(Selecting::labels).toList()));
+                            services.stream().map(Selecting::labels).toList(),
+                            Set.of()));
         }
         List<Pod> running = pods.stream()
                 .filter(pod -> pod.namespace().equals(namespace) && selector.selects(pod.labels()))
@@ -74,9 +78,18 @@ public record Neighbours(
         List<Map<String, String>> labels = Stream.concat(
                         running.stream().map(Pod::labels), controllers.stream().map(Selecting::podLabels))
                 .toList();
-        return running.isEmpty()
-                ? controllers.stream().findFirst().map(first -> new Others("the pods of the " + first, labels))
-                : Optional.of(new Others(inWords(running.stream().map(Pod::name).toList()), labels));
+        Set<String> ports = Stream.concat(
+                        running.stream().map(Pod::spec),
+                        controllers.stream()
+                                .map(found -> found.spec().tree("template").tree("spec")))
+                .flatMap(spec -> spec.trees("containers").stream())
+                .flatMap(container -> container.trees("ports").stream())
+                .flatMap(port -> Stream.concat(port.text("name").stream(), port.text("containerPort").stream()))
+                .collect(Collectors.toSet());
+        Optional<String> words = running.isEmpty()
+                ? controllers.stream().findFirst().map("the pods of the %s"::formatted)
+                : Optional.of(inWords(running.stream().map(Pod::name).toList()));
+        return words.map(found -> new Others(found, labels, ports));
     }
 
     /** A Deployment keeps its former ReplicaSets, and a Job stays after its end. */

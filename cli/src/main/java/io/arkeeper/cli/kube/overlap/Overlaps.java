@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class Overlaps {
 
-    private final Members members;
+    private final MemberObjects members;
     private final Neighbours all;
     private final Neighbours others;
     private final Predecessor old;
@@ -34,7 +34,7 @@ public final class Overlaps {
      */
     public record Nodes(Map<String, Map<String, String>> labels, Set<String> usable, Set<String> hosts, int needed) {}
 
-    private Overlaps(Members members, Neighbours all, Predecessor old) {
+    private Overlaps(MemberObjects members, Neighbours all, Predecessor old) {
         this.members = members;
         this.all = all;
         this.others = all.ofOthers(members, old);
@@ -44,19 +44,19 @@ public final class Overlaps {
     /** Of an ensemble as it would be after an installation or an upgrade. */
     public static Overlaps of(
             String release, String namespace, RenderedManifest wanted, Neighbours around, Predecessor old) {
-        Members first = Members.of(release, namespace, wanted, false);
+        MemberObjects first = MemberObjects.of(release, namespace, wanted, false);
         boolean exist = around.objects().stream()
                 .anyMatch(found -> found.kind() == SelectingKind.STATEFUL_SET
                         && first.owns(found)
-                        && release.equals(found.labels().get(Members.INSTANCE))
+                        && release.equals(found.labels().get(MemberObjects.INSTANCE))
                         && !found.name().equals(old.set()));
-        return new Overlaps(Members.of(release, namespace, wanted, exist), around, old);
+        return new Overlaps(MemberObjects.of(release, namespace, wanted, exist), around, old);
     }
 
     /** Of an ensemble as it is in the cluster; empty if its StatefulSet is not there. */
     public static Optional<Overlaps> ofInstalled(
             String release, String namespace, String set, Neighbours around, Predecessor old) {
-        return Optional.of(Members.among(release, namespace, set, around.objects()))
+        return Optional.of(MemberObjects.among(release, namespace, set, around.objects()))
                 .filter(found -> found.ofKind(SelectingKind.STATEFUL_SET).stream()
                         .anyMatch(each -> each.name().equals(set)))
                 .map(found -> new Overlaps(found, around, old));
@@ -99,6 +99,6 @@ public final class Overlaps {
                 "the ensemble's %s selects %s, and so %s of another owner"
                         .formatted(own, own.selector().orElseThrow(), shared.words()),
                 (members.exist() ? "" : "choose another release name, or ")
-                        + "change the label %s there".formatted(Members.INSTANCE));
+                        + "change the label %s there".formatted(MemberObjects.INSTANCE));
     }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *
  * @param pods of other owners, with those of a predecessor that keeps running
  */
-record Placement(Members members, List<Pod> pods, Optional<Map<String, String>> namespaceLabels, Predecessor old) {
+record Placement(
+        MemberObjects members, List<Pod> pods, Optional<Map<String, String>> namespaceLabels, Predecessor old) {
 
     /** @param isOfMembers whether the members have the rule; otherwise the pod has it */
     private record Repulsion(Pod pod, LabelSelector selector, String topologyKey, boolean isOfMembers) {
@@ -71,7 +72,7 @@ record Placement(Members members, List<Pod> pods, Optional<Map<String, String>> 
     private String advice(Repulsion repulsion) {
         List<String> ways = new ArrayList<>();
         if (repulsion.isOfMembers()) {
-            ways.add("narrow affinity.podAntiAffinity to %s=%s".formatted(Members.INSTANCE, members.release()));
+            ways.add("narrow affinity.podAntiAffinity to %s=%s".formatted(MemberObjects.INSTANCE, members.release()));
         } else {
             ways.add(members.wayOut(repulsion.selector(), members.pods()).orElse("narrow the rule of these pods"));
         }
@@ -140,7 +141,8 @@ record Placement(Members members, List<Pod> pods, Optional<Map<String, String>> 
                     .filter(spread -> !spread.has("matchLabelKeys"))
                     .flatMap(spread -> spread.child("labelSelector").stream().map(LabelSelector::new))
                     .filter(selector -> members.pods().stream().anyMatch(selector::selects))
-                    .filter(selector -> !selector.selects(Map.of()) && !Members.areMeantBy(selector, members.pods()))
+                    .filter(selector ->
+                            !selector.selects(Map.of()) && !MemberObjects.areMeantBy(selector, members.pods()))
                     .forEach(selector -> {
                         selectors.putIfAbsent(selector.toString(), selector);
                         podsBySelector

@@ -130,6 +130,23 @@ final class OverlapsIT {
         assertThat(checks("")).isEqualTo(NOTHING);
     }
 
+    @ParameterizedTest
+    @CsvSource({"client, 80, ok", "2181, 80, warn", "2181, 2181, fail"})
+    void aServiceThatNamesTheRelease_failsOnlyIfOtherPodsServeItsPort(String target, int theirs, String level) {
+        pod(
+                "prod",
+                "other",
+                "{app.kubernetes.io/instance: myzk}",
+                "{containers: [{ports: [{containerPort: %d}]}]}".formatted(theirs));
+        put(
+                SERVICES,
+                "mine",
+                "{selector: {app.kubernetes.io/instance: myzk}, ports: [{port: 2181, targetPort: %s}]}"
+                        .formatted(target));
+
+        assertThat(checks("")).singleElement().asString().startsWith(level);
+    }
+
     @Test
     void theServicesOfAnAdoptedEnsemble_maySelectTheMembers_unlessTheyHaveFurtherPods() {
         put(SETS, "zoo", "{selector: " + BY_APP + ", template: {metadata: {labels: {app: zookeeper}}}}");

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param objects its own
  * @param exist whether its names and the labels in its selectors are fixed
  */
-record Members(String release, String namespace, String set, List<Selecting> objects, boolean exist) {
+record MemberObjects(String release, String namespace, String set, List<Selecting> objects, boolean exist) {
 
     static final String INSTANCE = "app.kubernetes.io/instance";
 
@@ -35,18 +35,18 @@ record Members(String release, String namespace, String set, List<Selecting> obj
 
     private static final Set<String> OF_THE_RELEASE = Set.of(INSTANCE, POD_NAME, "arkeeper.io/ensemble");
 
-    static Members of(String release, String namespace, RenderedManifest manifest, boolean exist) {
+    static MemberObjects of(String release, String namespace, RenderedManifest manifest, boolean exist) {
         String set = manifest.statefulSet().orElseThrow().tree("metadata").requiredText("name");
         List<Selecting> objects = Stream.of(SelectingKind.values())
                 .flatMap(kind -> manifest.ofKind(kind.kind).stream().map(object -> new Selecting(kind, object)))
                 .toList();
-        return new Members(release, namespace, set, objects, exist);
+        return new MemberObjects(release, namespace, set, objects, exist);
     }
 
     /** @param found in the cluster, of any owner */
-    static Members among(String release, String namespace, String set, List<Selecting> found) {
-        Members named = new Members(release, namespace, set, List.of(), true);
-        return new Members(
+    static MemberObjects among(String release, String namespace, String set, List<Selecting> found) {
+        MemberObjects named = new MemberObjects(release, namespace, set, List.of(), true);
+        return new MemberObjects(
                 release, namespace, set, found.stream().filter(named::owns).toList(), true);
     }
 
@@ -92,14 +92,20 @@ record Members(String release, String namespace, String set, List<Selecting> obj
                 : pods();
     }
 
+    /** The labels that only the voters have. */
+    Map<String, String> selector() {
+        return voters().spec().tree("selector").textsByKey("matchLabels");
+    }
+
     Tree podSpec() {
+        return voters().spec().tree("template").tree("spec");
+    }
+
+    private Selecting voters() {
         return ofKind(SelectingKind.STATEFUL_SET).stream()
                 .filter(each -> each.name().equals(set))
                 .findFirst()
-                .orElseThrow()
-                .spec()
-                .tree("template")
-                .tree("spec");
+                .orElseThrow();
     }
 
     /** The ports of a pod, by name. */

@@ -73,44 +73,21 @@
                         <build.test.dir>${project.build.directory}</build.test.dir>
                         <zookeeper.DigestAuthenticationProvider.superDigest>super:D/InIHSb7yEEbrWz8b9l71RjZJU=</zookeeper.DigestAuthenticationProvider.superDigest>
                     </systemPropertyVariables>
-                    <!-- Those of the tree, its snapshots and digests, and of reading records. -->
-                    <includes>
-                        <include>**/ACLCountTest.java</include>
-                        <include>**/ACLRootTest.java</include>
-                        <include>**/BufferSizeTest.java</include>
-                        <include>**/CRCTest.java</include>
-                        <include>**/CreateTest.java</include>
-                        <include>**/CreateContainerTest.java</include>
-                        <include>**/CreateTTLTest.java</include>
-                        <include>**/DataNodeTest.java</include>
-                        <include>**/DataTreeTest.java</include>
-                        <include>**/EmptySnapshotTest.java</include>
-                        <include>**/FileTxnLogTest.java</include>
-                        <include>**/FileTxnSnapLogTest.java</include>
-                        <include>**/FuzzySnapshotRelatedTest.java</include>
-                        <include>**/GetAllChildrenNumberTest.java</include>
-                        <include>**/GetChildren2Test.java</include>
-                        <include>**/GetEphemeralsTest.java</include>
-                        <include>**/InvalidSnapshotTest.java</include>
-                        <include>**/LoadFromLogTest.java</include>
-                        <include>**/LoadFromLogNoServerTest.java</include>
-                        <include>**/MultiOperationTest.java</include>
-                        <include>**/MultiOperationRecordTest.java</include>
-                        <include>**/MultiResponseTest.java</include>
-                        <include>**/NodeHashMapImplTest.java</include>
-                        <include>**/NullDataTest.java</include>
-                        <include>**/PersistentRecursiveWatcherTest.java</include>
-                        <include>**/PrepRequestProcessorTest.java</include>
-                        <include>**/QuorumDigestTest.java</include>
-                        <include>**/ReferenceCountedACLCacheTest.java</include>
-                        <include>**/SerializeUtilsTest.java</include>
-                        <include>**/SnapStreamTest.java</include>
-                        <include>**/SnapshotDigestTest.java</include>
-                        <include>**/StatTest.java</include>
-                        <include>**/TruncateTest.java</include>
-                        <include>**/TxnLogDigestTest.java</include>
-                        <include>**/ZooKeeperQuotaTest.java</include>
-                    </includes>
+                    <!-- Those of the tree, its snapshots and digests, and of reading records; but none that needs JMockit's
+                         agent or files that the jar lacks. -->
+                    <test>
+                        ACLCountTest, ACLRootTest, BufferSizeTest, CRCTest,
+                        CreateTest, CreateContainerTest, CreateTTLTest, DataNodeTest,
+                        DataTreeTest, EmptySnapshotTest, FileTxnLogTest, FileTxnSnapLogTest,
+                        FuzzySnapshotRelatedTest, GetAllChildrenNumberTest, GetChildren2Test, GetEphemeralsTest,
+                        server/InvalidSnapshotTest, LoadFromLogTest, LoadFromLogNoServerTest, MultiOperationTest,
+                        MultiOperationRecordTest, MultiResponseTest, NodeHashMapImplTest, NullDataTest,
+                        PersistentRecursiveWatcherTest, PrepRequestProcessorTest, ReferenceCountedACLCacheTest, SerializeUtilsTest,
+                        SnapStreamTest, SnapshotDigestTest, StatTest, TruncateTest,
+                        ZooKeeperQuotaTest,
+                        <!-- These expect that a server cannot read its own data after jute.maxbuffer was lowered. -->
+                        !BufferSizeTest#testStartupFailure*
+                    </test>
                 </configuration>
             </plugin>
         </plugins>

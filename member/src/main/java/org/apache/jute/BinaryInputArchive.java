@@ -22,7 +22,7 @@ import java.util.Arrays;
  * <p>It has the package and name of ZooKeeper's class because ZooKeeper's own classes create it, and only the class
  * path can replace it.
  */
-public final class BinaryInputArchive implements InputArchive {
+public class BinaryInputArchive implements InputArchive {
 
     // ZooKeeper's classes refer to these names and values, with this spelling.
     public static final String UNREASONBLE_LENGTH = "Unreasonable length = ";

@@ -20,7 +20,9 @@ class BackupTest {
             {target: "s3://abc", s3: {existingSecret: a}}             | there is no default
             {target: "s3://abc", s3: {endpoint: "http://s3"}}         | backup.s3.existingSecret is empty
             {s3: {endpoint: "s3.example.com"}}                        | expected http://HOST[:PORT]
-            {s3: {endpoint: "minio:9000"}}                            | with the scheme
+            {target: "s3://abc", s3: {endpoint: "minio:9000", existingSecret: a}} | with the scheme
+            {target: "s3://abc", s3: {endpoint: "http://s3", existingSecret: A_}} | the name of a Secret
+            {s3: {serverSideEncryption: rot13, kmsKeyId: a}}          | AES256
             {s3: {serverSideEncryption: AES256, kmsKeyId: a}}         | set that to aws:kms
             {s3: {endpoint: "http://s3:70000"}}                       | expected a port up to 65535
             """)

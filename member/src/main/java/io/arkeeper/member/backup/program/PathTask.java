@@ -4,7 +4,6 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
-import io.arkeeper.member.backup.archive.LaterHistory;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.client.SuperuserShell;
 import io.arkeeper.member.database.SequenceNumbers;
@@ -38,8 +37,10 @@ record PathTask(Archive archive, Dialogue dialogue) {
                 request.required("client"),
                 request.required("control"))) {
             PathRequests requests = new PathRequests(replay.tree(), Integer.parseInt(request.required("requestBytes")));
-            PathPlan plan = requests.withinLimit(
-                    plan(PathComparison.of(replay.tree(), live, path, continues(request, replay)), replay));
+            PathCounters counters = new PathCounters(request, archive, replay, dialogue);
+            PathComparison comparison = PathComparison.of(replay.tree(), live, path, counters.isSameHistory());
+            SequenceNumbers later = counters.later(comparison.withNewCounters(), unsaved.loss());
+            PathPlan plan = requests.withinLimit(comparison.plan(later::firstUnused));
             boolean dryRun = request.isTrue("dryRun");
             for (List<?> lines : List.of(plan.changes(), plan.remarks(), plan.obstacles())) {
                 show(lines, dryRun ? lines.size() : SHOWN);
@@ -62,29 +63,6 @@ record PathTask(Archive archive, Dialogue dialogue) {
                             .formatted(e.getMessage()),
                     e);
         }
-    }
-
-    /** Whether this ensemble has gone on from the moment, without a restore of all data or a recovery since. */
-    private boolean continues(ProgramRequest request, Replay replay) throws IOException {
-        return request.isOwnTarget()
-                && replay.timeline()
-                        .ensemble()
-                        .value()
-                        .equals(request.texts("ensembles").getLast())
-                && archive.timelines().getLast().equals(replay.timeline());
-    }
-
-    private PathPlan plan(PathComparison comparison, Replay replay) throws IOException {
-        SequenceNumbers later = new SequenceNumbers(comparison.withNewCounters());
-        if (!comparison.withNewCounters().isEmpty()) {
-            dialogue.say("looking for sequence numbers that were issued after that moment");
-            new LaterHistory(archive, later, LaterHistory.MOST_FILES, dialogue::say)
-                    .readAfter(replay.timeline(), replay.reached().zxid())
-                    .ifPresent(why -> dialogue.say(
-                            "Warning: %s. A sequence number that only those transactions show may be issued again."
-                                    .formatted(why)));
-        }
-        return comparison.plan(later::firstUnused);
     }
 
     private void confirm(String consequence) throws IOException {

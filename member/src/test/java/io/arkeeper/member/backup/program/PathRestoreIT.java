@@ -14,6 +14,7 @@ import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.BackupReport;
+import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Keys;
@@ -48,9 +49,12 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Quotas;
+import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.cli.SetQuotaCommand;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -358,6 +362,76 @@ final class PathRestoreIT {
                         new Issued(parent, number, client.exists(parent, false).getPzxid()));
             }
         }
+    }
+
+    @Test
+    void withAnOldCopy_theEnsemblesOwnBackupCountsToo_andWithoutOneItWarns() throws Exception {
+        create("/old");
+        long moment = mark();
+        try (Stream<Path> files = Files.walk(root.resolve("target"))) {
+            for (Path file : files.filter(each -> !each.toString().endsWith(".unfinished"))
+                    .toList()) {
+                Files.copy(
+                        file, root.resolve("old").resolve(root.resolve("target").relativize(file)));
+            }
+        }
+        issue("/old", 6);
+        client.delete("/old", -1);
+        String copy = "file://" + root.resolve("old");
+        String ensemble = archive("old").timelines().getLast().ensemble().value();
+        Map<String, Object> present =
+                new PresentData(ensemble, mark(), Optional.empty(), -1, Optional.empty(), Duration.ZERO).toMap();
+
+        assertThat(restore(
+                        "/old",
+                        moment,
+                        Map.of("from", copy, "present", present, "settings", Map.of(), "dryRun", true),
+                        () -> ""))
+                .containsPattern("Warning: .* are in no backup. A sequence number .* may be issued again");
+        assertThat(restore("/old", moment, Map.of("from", copy, "present", present), () -> ""))
+                .contains("RESULT")
+                .doesNotContain("Warning");
+        assertThat(issue("/old", 1)).isEqualTo(6);
+    }
+
+    @Test
+    void containersAndTtlNodesKeepTheirKind_andAQuotaItsCount() throws Exception {
+        create("/kinds");
+        StatsTrack quota = new StatsTrack();
+        quota.setCountHardLimit(1 + 3 * 10);
+        SetQuotaCommand.createQuota(client, "/kinds", quota);
+        for (int i = 0; i < 10; i++) {
+            String parent = "/kinds/" + i;
+            client.multi(List.of(
+                    creation(parent, CreateMode.CONTAINER),
+                    creation(parent + "/gone", CreateMode.PERSISTENT),
+                    Op.delete(parent + "/gone", -1),
+                    Op.create(
+                            parent + "/ttl",
+                            null,
+                            ZooDefs.Ids.READ_ACL_UNSAFE,
+                            CreateMode.PERSISTENT_WITH_TTL,
+                            86_400_000),
+                    creation(parent + "/q", CreateMode.PERSISTENT_SEQUENTIAL)));
+        }
+        long moment = mark();
+        for (String name : client.getChildren("/kinds", false)) {
+            client.multi(Stream.of("/ttl", "/q0000000002", "") // at once, or ZooKeeper may delete the container first
+                    .map(child -> Op.delete("/kinds/" + name + child, -1))
+                    .toList());
+        }
+        client.delete("/kinds", -1);
+
+        assertThat(restore("/kinds", moment)).contains("RESULT");
+        mark();
+        Archive archive = archive("target");
+        ReplayedTree now = Replay.to(new Moment.Latest(), archive, archive.catalog(), _ -> {})
+                .tree();
+        assertThat(now.znode("/kinds/7").orElseThrow().mode()).isEqualTo(CreateMode.CONTAINER);
+        assertThat(now.znode("/kinds/7").orElseThrow().children()).containsExactlyInAnyOrder("ttl", "q0000000002");
+        assertThat(now.znode("/kinds/7/ttl").orElseThrow().ttl()).isEqualTo(86_400_000);
+        assertThat(new StatsTrack(client.getData(Quotas.statPath("/kinds"), false, null)).getCount())
+                .isEqualTo(quota.getCountHardLimit());
     }
 
     @Test

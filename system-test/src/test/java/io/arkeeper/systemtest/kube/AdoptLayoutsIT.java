@@ -120,6 +120,22 @@ final class AdoptLayoutsIT {
     }
 
     @Test
+    void volumesBehindALinkMoveInWhileAClientWrites() throws IOException {
+        try (MigratePage page = MigratePage.open(directory)) {
+            install(page, "claims: [{name: data, path: /bin/zk}]\ndataDir: /bin/zk\ndataLogDir: /bin/zk/txn", 3);
+            assertThat(page.run("kubectl -n zk exec old-zookeeper-0 -- realpath /bin/zk"))
+                    .contains("/usr/bin/zk");
+            try (Writer writer = Writer.start(page.namespace(), "old", "")) {
+                assertThat(page.run(block("volumes")))
+                        .contains("nothing is lost")
+                        .doesNotContain("DIFFERS");
+
+                writer.assertNothingLost("adopt --volumes", "myzk-zookeeper-0");
+            }
+        }
+    }
+
+    @Test
     void claimsOfAnyNameAreFoundAfterUninstall() throws IOException {
         try (MigratePage page = MigratePage.open(directory)) {
             install(page, "replicas: 1\nclaims: [{name: old-zookeeper-data, path: /data}]", 1);

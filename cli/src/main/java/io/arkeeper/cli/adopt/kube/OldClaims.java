@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  */
 record OldClaims(SortedMap<Integer, List<Tree>> byServer) {
 
+    private static final List<String> RELEASE_LABELS = List.of("release", "app.kubernetes.io/instance");
     private static final List<String> USUAL_TEMPLATES =
             List.of("data", "datadir", "data-log", "datalog", "datalogdir", "txnlog");
 
@@ -80,14 +81,17 @@ record OldClaims(SortedMap<Integer, List<Tree>> byServer) {
                 .toList();
     }
 
-    /** Of a StatefulSet that exists, or of one whose name begins with that of the release in the labels. */
+    /** Of a StatefulSet that exists, or of one whose longer name the labels show. */
     private static boolean isOfAnother(String template, String name, Map<String, String> labels, List<Tree> others) {
         String stem = template + "-" + name;
         return others.stream().map(OldSet::new).anyMatch(other -> other.claimTemplates().stream()
                         .anyMatch(own -> stem.equals(own + "-" + other.name())))
                 || (!USUAL_TEMPLATES.contains(template)
-                        && labels.values().stream()
-                                .anyMatch(value -> template.endsWith("-" + value) && !name.contains(value)));
+                        && labels.entrySet().stream()
+                                .anyMatch(label -> RELEASE_LABELS.contains(label.getKey())
+                                        ? template.endsWith("-" + label.getValue())
+                                        : label.getValue().endsWith("-" + name)
+                                                && stem.endsWith("-" + label.getValue())));
     }
 
     /** Bitnami's {@code persistence.existingClaim}, which only a single server can use. */

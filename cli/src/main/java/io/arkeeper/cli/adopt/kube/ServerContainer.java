@@ -17,8 +17,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +54,8 @@ record ServerContainer(Cluster cluster, PodName pod, String pid, List<String> sh
             ENTER + "cd \"$2/version-2\" && set -- $(ls -t snapshot.*) /dev/null && wc -c <\"$1\"";
     private static final String OPEN_LOGS =
             "ls -l /proc/$1/fd 2>/dev/null | sed -n 's|.* -> \\(/.*/version-2\\)/log[.][0-9a-f]*$|\\1|p' | head -n 1";
+    private static final String WITHOUT_LINKS =
+            "for path; do (cd -P \"/$path\" && pwd -P) 2>/dev/null || echo \"/$path\"; done";
     private static final String UPWARDS = ENTER + """
             cd -P "$2" && while set -- $(ls -lnd .) && echo "$1 $3 $4 $PWD" && [ "$PWD" != / ]; do
                 cd -P .. || exit
@@ -99,6 +104,23 @@ record ServerContainer(Cluster cluster, PodName pod, String pid, List<String> sh
     /** The directory of the log that the server writes to; its configuration may have changed since it started. */
     Optional<String> openLogs() throws IOException {
         return Optional.of(text(run(cluster, pod, line(shell, OPEN_LOGS, pid)))).filter(path -> !path.isEmpty());
+    }
+
+    /** Its volume mounts by their paths without links, as in an image where /opt/zookeeper is one. */
+    Map<String, Tree> mounts(Tree podObject) throws IOException {
+        List<Tree> mounts = podObject.tree("spec").trees("containers").stream()
+                .filter(container -> container.text("name").equals(pod.container()))
+                .flatMap(container -> container.trees("volumeMounts").stream())
+                .toList();
+        String[] given = mounts.stream()
+                .map(mount -> mount.requiredText("mountPath").replaceFirst("^/+", ""))
+                .toArray(String[]::new);
+        List<String> paths = text(run(cluster, pod, line(shell, WITHOUT_LINKS, given)))
+                .lines()
+                .toList();
+        return IntStream.range(0, mounts.size())
+                .boxed()
+                .collect(Collectors.toMap(paths::get, mounts::get, (_, later) -> later));
     }
 
     /** A directory without links in its path, and each one above it. */

@@ -36,12 +36,13 @@ record ServerData(String pod, ServerFolder snapshots, ServerFolder logs, Optiona
         try {
             Tree pod = namespace.get(Kind.POD, server.pod()).orElseThrow(IOException::new);
             String logs = container.openLogs().orElse(settings.getOrDefault("dataLogDir", dataDir) + "/version-2");
+            Map<String, Tree> mounts = container.mounts(pod);
             List<ServerFolder> folders = new ArrayList<>();
             for (String folder : List.of(dataDir + "/version-2", logs)) {
                 folders.add(ServerFolder.of(
                         container.upwardsFrom(folder),
                         pod,
-                        container.pod().container().orElseThrow(),
+                        mounts,
                         server.process().environment()));
             }
             return Optional.of(new ServerData(server.pod(), folders.getFirst(), folders.getLast(), server.reading()));

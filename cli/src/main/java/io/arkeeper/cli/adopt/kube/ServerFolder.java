@@ -39,14 +39,18 @@ record ServerFolder(
         }
     }
 
-    /** @param upwards the folder and each directory above it */
-    static ServerFolder of(List<Directory> upwards, Tree pod, String container, Map<String, String> environment) {
+    /**
+     * @param upwards the folder and each directory above it
+     * @param mounts by their paths without links
+     */
+    static ServerFolder of(
+            List<Directory> upwards, Tree pod, Map<String, Tree> mounts, Map<String, String> environment) {
         String path = upwards.getFirst().path();
-        Optional<Tree> mount = pod.tree("spec").trees("containers").stream()
-                .filter(each -> each.requiredText("name").equals(container))
-                .flatMap(each -> each.trees("volumeMounts").stream())
-                .filter(each -> isBelow(path, mountPath(each)))
-                .max(Comparator.comparingInt(each -> mountPath(each).length()));
+        String root = mounts.keySet().stream()
+                .filter(each -> isBelow(path, each))
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
+        Optional<Tree> mount = Optional.ofNullable(mounts.get(root));
         if (mount.isEmpty()) {
             return new ServerFolder(path, Optional.empty(), "", false, List.of());
         }
@@ -54,17 +58,12 @@ record ServerFolder(
                 .filter(each -> each.text("name").equals(mount.get().text("name")))
                 .findFirst()
                 .orElseThrow();
-        String root = mountPath(mount.get());
         return new ServerFolder(
                 path,
                 volume.tree("persistentVolumeClaim").text("claimName"),
                 (subPath(mount.get(), environment) + path.substring(root.length())).replaceFirst("^/+", ""),
                 !volume.has("emptyDir") && !volume.has("ephemeral"),
                 upwards.stream().filter(each -> isBelow(each.path(), root)).toList());
-    }
-
-    private static String mountPath(Tree mount) {
-        return ("/" + mount.requiredText("mountPath")).replaceAll("/+", "/").replaceFirst("/$", "");
     }
 
     private static boolean isBelow(String path, String directory) {

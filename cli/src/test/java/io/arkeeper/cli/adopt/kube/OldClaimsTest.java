@@ -32,6 +32,18 @@ final class OldClaimsTest {
         assertThat(find(set, claims).names()).isEqualTo(found.replace(" ", ", "));
     }
 
+    @ParameterizedTest
+    @CsvSource({"role: data, my-data-zk-0", "app: data-zk, ''"})
+    void otherLabelsExcludeAClaimOnlyWithTheWholeName(String label, String found) {
+        Tree claim = patched(
+                Examples.claims("my-data-zk-0").getFirst(),
+                tree("metadata: {labels: {%s}}".formatted(label)).asMap());
+
+        assertThat(OldClaims.find("zk", Optional.empty(), List.of(claim), List.of())
+                        .names())
+                .isEqualTo(found);
+    }
+
     @Test
     void claimsThatMayBeOfTwoSetsAreRefused() {
         assertThatThrownBy(() -> find("zk", "store-zk-0/a store-my-zk-0/b"))

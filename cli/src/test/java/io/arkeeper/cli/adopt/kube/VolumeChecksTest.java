@@ -20,14 +20,6 @@ final class VolumeChecksTest {
     private static final Tree POD = tree("""
     metadata: {name: old-0, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, controller: true}]}
     spec:
-      containers:
-        - {name: sidecar, volumeMounts: [{name: scratch, mountPath: /data/snap}]}
-        - name: zk
-          volumeMounts:
-            - {name: data, mountPath: /data/, subPath: zk}
-            - {name: log, mountPath: /data/log, subPathExpr: $(POD)/txn}
-            - {name: scratch, mountPath: /datalog}
-            - {name: node, mountPath: /node}
       volumes:
         - {name: data, persistentVolumeClaim: {claimName: data-old-0}}
         - {name: log, persistentVolumeClaim: {claimName: data-log-old-0}}
@@ -35,6 +27,11 @@ final class VolumeChecksTest {
         - {name: node, hostPath: {path: /srv}}
     status: {conditions: [{type: Ready, status: "True"}]}
     """);
+    private static final Map<String, Tree> MOUNTS = Map.of(
+            "/data", tree("{name: data, subPath: zk}"),
+            "/data/log", tree("{name: log, subPathExpr: $(POD)/txn}"),
+            "/datalog", tree("{name: scratch}"),
+            "/node", tree("{name: node}"));
     private static final OldClaims CLAIMS =
             OldClaims.find("old", Optional.of(OLD), claims("data-old-0", "data-log-old-0"), List.of());
 
@@ -107,7 +104,7 @@ final class VolumeChecksTest {
                         ServerFolder.Directory.parse("drwxr-xr-x 1001 0 " + path),
                         ServerFolder.Directory.parse("dr-xr-xr-x 0 0 /")),
                 POD,
-                "zk",
+                MOUNTS,
                 Map.of("POD", "old-0"));
     }
 }

@@ -98,9 +98,17 @@ public final class MemberCopies {
         return Optional.empty();
     }
 
+    private static void skipOutput(PodProcess program) {
+        try {
+            program.output().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // in a pod, the output of a program ends like this unless its exit code is 0
+        }
+    }
+
     private OptionalInt check(String pod, String folder) {
         try (PodProcess check = client.java(pod, List.of("-Xmx128m", MemberCheckCommand.PROGRAM, "check", folder))) {
-            check.output().transferTo(OutputStream.nullOutputStream());
+            skipOutput(check);
             return check.exitCode(TO_ANSWER);
         } catch (IOException | ClusterFailure e) {
             return OptionalInt.empty();

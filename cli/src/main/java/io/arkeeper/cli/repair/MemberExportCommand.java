@@ -148,7 +148,7 @@ final class MemberExportCommand implements Callable<Integer> {
     /** Returns what the folder holds. */
     private String receive(BufferedReader lines) throws IOException {
         String other = "no message";
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        for (String line = next(lines); line != null; line = next(lines)) {
             Optional<ExportLine> kind = ExportLine.of(line);
             if (kind.isEmpty()) {
                 other = line;
@@ -166,6 +166,14 @@ final class MemberExportCommand implements Callable<Integer> {
             }
         }
         throw incomplete(other);
+    }
+
+    private String next(BufferedReader lines) {
+        try {
+            return lines.readLine();
+        } catch (IOException e) {
+            throw incomplete(String.valueOf(e.getMessage()));
+        }
     }
 
     private void save(String[] nameAndContent) throws IOException {

@@ -3,18 +3,20 @@ package io.arkeeper.cli.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.arkeeper.cli.access.LocalProcess;
 import io.arkeeper.cli.access.MemberClient;
 import io.arkeeper.cli.command.CommandFailure;
 import io.arkeeper.cli.kube.PodProcess;
 import io.arkeeper.cli.local.HttpGet;
 import io.arkeeper.core.report.MemberReport;
-import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PipedInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +26,30 @@ final class MemberCopiesTest {
     private static final HttpGet.Answer OF_AN_OLD_MEMBER = new HttpGet.Answer(404, "nothing at this path");
 
     private final StringWriter said = new StringWriter();
+
+    /** As in a pod, where the end of the output is an error unless the exit code is 0. */
+    private record Ended(int code) implements PodProcess {
+
+        @Override
+        public OutputStream input() {
+            return OutputStream.nullOutputStream();
+        }
+
+        @Override
+        public InputStream output() {
+            return code == 0 ? InputStream.nullInputStream() : new PipedInputStream();
+        }
+
+        @Override
+        public OptionalInt exitCode(Duration timeout) {
+            return OptionalInt.of(code);
+        }
+
+        @Override
+        public void close() {
+            // nothing is open
+        }
+    }
 
     /** A member with one answer, whose programs end with one exit code. */
     private record OneMember(HttpGet.Answer answer, int exitCode) implements MemberClient {
@@ -49,9 +75,9 @@ final class MemberCopiesTest {
         }
 
         @Override
-        public PodProcess java(String pod, List<String> arguments) throws IOException {
+        public PodProcess java(String pod, List<String> arguments) {
             assertThat(arguments).endsWith("check", "/data/set-aside");
-            return new LocalProcess(new ProcessBuilder("sh", "-c", "exit " + exitCode).start());
+            return new Ended(exitCode);
         }
 
         @Override

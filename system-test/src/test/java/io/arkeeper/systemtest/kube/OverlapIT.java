@@ -131,6 +131,32 @@ final class OverlapIT {
     }
 
     @Test
+    void anAdoption_isRefusedWhileTheOldPodsRepelTheMembers_butNotForTheOldServices() {
+        try (Namespace namespace = cluster.namespace("adopts")) {
+            String old = OldChart.BITNAMI
+                    .manifest(namespace, 3)
+                    .replace("selector: {app: zookeeper, release: old}", "selector: {app: zookeeper}")
+                    .replace("      terminationGracePeriodSeconds: 1800\n", """
+                                  terminationGracePeriodSeconds: 0
+                                  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: zookeeper}}}]}}
+                            """);
+            cluster.apply(namespace.name(), old);
+            OldChart.awaitServing(namespace, 3);
+            Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);
+
+            Program.Ended refused = arkeeper.run("adopt", "old-zookeeper", "--set", SMALL_SET, "--follow-only");
+
+            assertThat(refused.exitCode()).as(refused.output()).isEqualTo(CLUSTER_UNFIT);
+            assertThat(refused.output())
+                    .contains(
+                            "error: selectors: the required anti-affinity of the pods old-zookeeper-0",
+                            "Nothing was changed")
+                    .doesNotContain("selectors: the Service");
+            assertThat(namespace.kubectl("get", "statefulsets", "-o", "name")).doesNotContain(RELEASE);
+        }
+    }
+
+    @Test
     void aPolicyThatDeniesAll_isRefused_andThePrintedValuesLetTheEnsembleForm() {
         try (Namespace namespace = cluster.namespace("denied")) {
             Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);

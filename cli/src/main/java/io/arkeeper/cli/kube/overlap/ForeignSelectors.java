@@ -66,7 +66,7 @@ record ForeignSelectors(MemberObjects members, Neighbours others, Predecessor ol
                         match,
                         "kubectl and autoscalers take members for its pods, and it may adopt or delete a member whose"
                                 + " StatefulSet was deleted with --cascade=orphan",
-                        "delete it if it is not needed"));
+                        "remove it once you no longer need its pods"));
             case FILTERS -> suspect.map(_ -> warning(match, "its rules apply to the members", excluding(match)));
             case SCRAPES -> suspect.map(_ -> warning(match, "its metrics include the members'", excluding(match)));
         };

@@ -162,8 +162,49 @@ final class BackupST {
                 .containsPattern("[1-9]\\d* digests? match")
                 .contains("is verified");
 
+        assertThat(shell.run("cp -r backup copy; rm copy/v1/*/znodes/*/1; arkeeper backup list --from copy"))
+                .contains("lacks files: znodes of the snapshot");
+
         shell.run("truncate -s 50 backup/v1/*/znodes/*/1");
         assertThat(shell.run(ExitCode.NOT_VERIFIED, verify)).contains("the backup is damaged");
+    }
+
+    @Test
+    @Tag("long")
+    void whatAStalledBackupLacksIsNeitherRestoredNorGivenUpSilently() throws Exception {
+        shell.up("--set servers=1");
+        shell.run("arkeeper backup now; cp -r backup old-copy");
+        awaitArchived(create("saved"));
+        Instant idle = Instant.now();
+        assertThat(shell.run("arkeeper restore --dry-run --at " + idle)).contains("can be restored");
+        assertThat(shell.run(ExitCode.BAD_INPUT, "arkeeper restore --from old-copy --at " + idle))
+                .contains("the last that it has is");
+
+        // Root can write to any folder, but not through a dangling link. The next term's folder has this name.
+        MemberReport leader = shell.leader().orElseThrow();
+        shell.run("cd backup/v1/0*/log; ln -s missing %016x"
+                .formatted(Long.decode(leader.zxid().orElseThrow())));
+        LocalShell.kill(leader);
+        awaitBackup(backup -> backup.problem().isPresent());
+        create("unsaved");
+        Instant stalled = Instant.now();
+
+        assertThat(shell.run(ExitCode.NOT_VERIFIED, "arkeeper backup verify")).contains("the backup is behind");
+        for (String path : List.of("", " --path /")) {
+            assertThat(shell.run(ExitCode.BAD_INPUT, "arkeeper restore --accept-loss --at " + stalled + path))
+                    .contains("does not have the moment", "the last that it has is");
+            assertThat(shell.run(ExitCode.BAD_INPUT, "arkeeper restore --yes" + path))
+                    .containsPattern(": \\d+ transactions of this ensemble .* are in no backup")
+                    .contains("--accept-loss", path.isEmpty() ? "would give them up" : "the only copy of /unsaved");
+        }
+        assertEachMemberHas("saved", "unsaved");
+
+        assertThat(shell.run("arkeeper restore --accept-loss")).contains("LOST: ");
+        assertEachMemberHas("saved");
+        awaitArchived(create("later"));
+        assertThat(shell.run("arkeeper backup list")).containsPattern("(?m)^1 .* gap\n2 .* nothing$");
+        assertThat(shell.run(ExitCode.BAD_INPUT, "arkeeper restore --at " + stalled))
+                .contains("does not have the moment");
     }
 
     @Test

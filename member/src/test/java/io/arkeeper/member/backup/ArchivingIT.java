@@ -12,6 +12,7 @@ import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.core.identity.BackupOwner;
 import io.arkeeper.member.backup.archive.Archive;
+import io.arkeeper.member.backup.archive.Inventory;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.backup.store.FolderStore;
@@ -283,6 +284,9 @@ final class ArchivingIT {
         assertComplete(2);
         assertThat(archive.timelines()).map(TimelineId::ensemble).containsExactly(BackupOwner.UNNAMED, OWN);
         assertThat(restored(new Moment.AtTime(before))).isEqualTo(notArchived);
+        assertThat(new Inventory(archive.catalog(), Long.MAX_VALUE).periods())
+                .extracting(Inventory.Period::followedBy)
+                .containsExactly(Inventory.After.GAP, Inventory.After.NOTHING);
     }
 
     @Test

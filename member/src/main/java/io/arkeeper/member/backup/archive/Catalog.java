@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
 public record Catalog(Archive archive, List<Outline> timelines, Instant now, Optional<Duration> leaderAhead) {
 
     // Clients may have seen epochs that the backup has not, and ZooKeeper refuses a client that has seen a later zxid.
-    private static final int EPOCH_MARGIN = 0x1000;
+    static final int EPOCH_MARGIN = 0x1000;
 
     /** @param log the newest snapshot before the transaction, and the pieces from there to it */
     record Source(Outline timeline, long zxid, Timeline log) {}
@@ -148,17 +150,13 @@ public record Catalog(Archive archive, List<Outline> timelines, Instant now, Opt
     }
 
     private static InvalidSetting unclear(Instant time, String why, Stream<TimeSearch.Place> places) {
+        Map<Long, String> choices = new LinkedHashMap<>();
+        places.map(TimeSearch.Place::at)
+                .forEach(at -> choices.putIfAbsent(
+                        at.zxid(), "%s (%s by its leader's clock)".formatted(Zxid.text(at.zxid()), at.time())));
         return new InvalidSetting(
                 "the time %s does not determine a transaction, because %s; choose a zxid with --at, such as %s"
-                        .formatted(
-                                time,
-                                why,
-                                places.distinct()
-                                        .map(place -> "%s (%s by its leader's clock)"
-                                                .formatted(
-                                                        Zxid.text(place.at().zxid()),
-                                                        place.at().time()))
-                                        .collect(Collectors.joining(" or "))));
+                        .formatted(time, why, String.join(" or ", choices.values())));
     }
 
     /** A piece that cannot be read matters only if the time is not found without it. */

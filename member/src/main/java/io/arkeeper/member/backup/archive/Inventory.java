@@ -1,6 +1,5 @@
 package io.arkeeper.member.backup.archive;
 
-import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.backup.ArchivedSnapshot;
 import io.arkeeper.core.backup.LogPiece;
 import io.arkeeper.core.backup.Mark;
@@ -9,6 +8,7 @@ import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.Timeline;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.identity.BackupOwner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,19 +41,18 @@ public final class Inventory {
     public Inventory(Catalog catalog, long names) throws IOException {
         this.archive = catalog.archive();
         this.namesLeft = names;
-        Optional<EnsembleId> next = Optional.empty();
+        Optional<Outline> next = Optional.empty();
         for (Outline timeline : catalog.timelines().reversed()) {
             add(timeline, next);
-            next = Optional.of(timeline.id().ensemble());
+            next = Optional.of(timeline);
         }
     }
 
-    /** @param next of the timeline that follows; after a restore, the ensemble has another identity */
-    private void add(Outline outline, Optional<EnsembleId> next) throws IOException {
+    private void add(Outline outline, Optional<Outline> next) throws IOException {
         Timeline timeline = list(outline);
         long newest = timeline.newestZxid();
         boolean lost = outline.marks(Mark.Lost.class).anyMatch(mark -> mark.zxid() > newest);
-        After last = next.map(ensemble -> lost || ensemble.equals(outline.id().ensemble()) ? After.GAP : After.RESTORE)
+        After last = next.map(later -> !lost && isRestore(outline.id(), newest, later) ? After.RESTORE : After.GAP)
                 .orElse(After.NOTHING);
         periods.addAll(
                 0,
@@ -63,6 +62,15 @@ public final class Inventory {
                                 new Timeline.Range(range.from(), idleUntil(outline, range.to())),
                                 range.to().zxid() < newest ? After.GAP : last))
                         .toList());
+    }
+
+    /** A restore changes the identity. So does the upgrade of an ensemble that had none, but that skips no epochs. */
+    private static boolean isRestore(TimelineId before, long newest, Outline later) {
+        return !later.id().ensemble().equals(before.ensemble())
+                && !(BackupOwner.isUnnamed(before)
+                        && later.snapshots().stream()
+                                .anyMatch(
+                                        each -> Zxid.epoch(each.start()) - Zxid.epoch(newest) < Catalog.EPOCH_MARGIN));
     }
 
     private static Position idleUntil(Outline timeline, Position last) {

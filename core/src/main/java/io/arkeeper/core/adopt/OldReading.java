@@ -90,7 +90,8 @@ public record OldReading(long zxid, long laterZxid, long znodes, String mode, in
 
     /** As in {@code zxid 0x100000003 and 12 znodes}. */
     public String inWords() {
-        return "zxid %s and %d znodes".formatted(Zxid.text(zxid), znodes);
+        return "zxid %s and %d znodes%s"
+                .formatted(Zxid.text(zxid), znodes, minor < FIRST_WITH_CONFIG ? " (3.4 has no /zookeeper/config)" : "");
     }
 
     /** As {@link #fromText} reads it. */

@@ -158,6 +158,20 @@ final class UpIT {
     }
 
     @Test
+    void downSaysThatEphemeralDataEndWithTheNextUp() throws IOException {
+        run("up", "--detach", "--set", "servers=1");
+        assertThat(run("down").out()).doesNotContain("ephemeral");
+        Path manifest = state().resolve("myzk/manifest.yaml");
+        Files.writeString(
+                manifest,
+                Files.readString(manifest)
+                        .replace("volumeClaimTemplates:", "unused:")
+                        .replaceFirst("(?m)^( *)volumes:$", "$0\n$1  - {name: datadir, emptyDir: {}}"));
+
+        assertThat(run("down").out()).endsWith("which starts without it, because ephemeral is true.\n");
+    }
+
+    @Test
     void downKeepsABackupInsideTheFolderThatItDeletes() throws IOException {
         Path backup = state().resolve("myzk/my/backup");
         run("up", "--detach", "--set", "servers=1");

@@ -250,6 +250,22 @@ final class DiskRepairTest {
         }
     }
 
+    /** A member that is killed at each attempt would otherwise fill its volume with halves of a snapshot. */
+    @Test
+    void anIncompleteSnapshotFromALeaderBecomesNoCopy() throws IOException {
+        Files.delete(root.resolve("log/version-2/log.100000001"));
+        write("data/version-2/currentEpoch", "0");
+
+        try (MemberDisk disk = disk()) {
+            assertThat(disk.survey().hasIncompleteCopy()).isTrue();
+            disk.repair().dropIncompleteCopy();
+            disk.repair().resync(SELF);
+
+            assertThat(disk.survey().hasDatabase()).isFalse();
+            assertThat(disk.copies().list()).isEmpty();
+        }
+    }
+
     /** The order was outdated when the member started again, and a leader filled the volume. */
     @Test
     void whatAnAbandonedResyncMovedIsKeptByTheNext() throws IOException {

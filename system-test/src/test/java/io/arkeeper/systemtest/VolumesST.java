@@ -55,7 +55,7 @@ final class VolumesST {
         shell.run("arkeeper zk -- create /cfg v1; arkeeper backup now; arkeeper down");
         shell.run(up + "; arkeeper zk -- create /orders keepme");
 
-        shell.run("arkeeper restore --from backup; arkeeper restore --from backup");
+        shell.run("for _ in 1 2; do arkeeper restore --from backup --accept-loss; done");
 
         assertThat(shell.run("find arkeeper/myzk/volumes -name 'log.*' | xargs grep -l keepme"))
                 .contains("/set-aside-1/log/");

@@ -2,7 +2,11 @@ package io.arkeeper.member.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.member.config.BackupSettings;
+import io.arkeeper.core.report.BackupReport;
+import java.util.concurrent.Callable;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.Mark;
@@ -247,6 +251,23 @@ final class HardTimesIT {
 
         assertRestored(after);
         assertThat(store.names("/snapshots/")).hasSize(2);
+    }
+
+    @Test
+    void aRunningLeaderNoticesANewKey_withoutWaitingForItsUpkeep() throws Exception {
+        leader.jump(Duration.between(leader.instant(), Instant.now()));
+        BackupSettings settings = BackupSettings.read(Map.of(
+                "ARKEEPER_BACKUP_TARGET", "file://" + root.resolve("target"),
+                "ARKEEPER_BACKUP_KEYS", secret.directory().toString()));
+        try (Archiver archiver = new Archiver(settings, () -> Optional.of(leader), () -> OWN, leader.log())) {
+            archiver.start();
+            Callable<Optional<Instant>> snapshotAt = () -> archiver.state().flatMap(BackupReport::snapshotAt);
+            Optional<Instant> first = await().atMost(MINUTE).until(snapshotAt, Optional::isPresent);
+
+            secret.put(Map.of("key", "b".repeat(32)));
+
+            await().atMost(MINUTE.minusSeconds(15)).until(snapshotAt, newest -> !newest.equals(first));
+        }
     }
 
     @Test

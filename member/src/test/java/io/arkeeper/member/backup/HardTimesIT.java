@@ -175,6 +175,28 @@ final class HardTimesIT {
     }
 
     @Test
+    void aWrongClockIsStillKnownAsWrong_afterRetentionHasDeletedTheTimeBefore() throws Exception {
+        passDays(1);
+        Written deleted = writeAndWork();
+        leader.jump(Duration.ofHours(-3));
+        backup.work();
+        leader.pass(Duration.ofHours(5));
+        writeAndWork();
+        leader.jump(Duration.ofHours(3));
+        backup.work();
+        while (store.names("/snapshots/").stream().anyMatch(name -> name.compareTo(firstAfter(deleted)) < 0)) {
+            leader.pass(Duration.ofHours(1));
+            backup.work();
+        }
+
+        assertRefused(catalog(), deleted, "does not determine a transaction");
+    }
+
+    private String firstAfter(Written written) {
+        return store.names("/snapshots/").getFirst().replaceFirst("[^/]*$", "%016x".formatted(written.zxid()));
+    }
+
+    @Test
     void membersThatStartInTheFutureDeleteNothing_andTheirTimesAreReported() throws Exception {
         passDays(3);
         Written before = writeAndWork();

@@ -117,8 +117,10 @@ final class Readings {
         Duration moved = Duration.ZERO;
         int since = 0;
         for (int i = 0; i < size(); i++) {
-            boolean steps = get(i).kind() == Kind.BEFORE_STEP && i + 1 < size() && !touchesWrong(i);
-            boolean ends = i + 1 == size() || !get(i + 1).timeline().equals(get(i).timeline());
+            boolean steps = get(i).kind() == Kind.BEFORE_STEP;
+            boolean ends = i + 1 == size()
+                    || !get(i + 1).timeline().equals(get(i).timeline())
+                    || (wrong.get(i) && !wrong.get(i + 1) && !stepping.get(i)); // a return that has no record
             if (steps || ends) {
                 if (Clocks.matters(moved) && (i + 1 < size() || !endIsChecked)) {
                     doubtful.set(since, ends ? i + 1 : i);

@@ -4,21 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.member.config.BackupSettings;
-import io.arkeeper.core.report.BackupReport;
-import java.util.concurrent.Callable;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.Inventory;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.Replay;
+import io.arkeeper.member.config.BackupSettings;
 import io.arkeeper.testing.MountedSecret;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -279,8 +279,10 @@ final class HardTimesIT {
     void aRunningLeaderNoticesANewKey_withoutWaitingForItsUpkeep() throws Exception {
         leader.jump(Duration.between(leader.instant(), Instant.now()));
         BackupSettings settings = BackupSettings.read(Map.of(
-                "ARKEEPER_BACKUP_TARGET", "file://" + root.resolve("target"),
-                "ARKEEPER_BACKUP_KEYS", secret.directory().toString()));
+                "ARKEEPER_BACKUP_TARGET",
+                "file://" + root.resolve("target"),
+                "ARKEEPER_BACKUP_KEYS",
+                secret.directory().toString()));
         try (Archiver archiver = new Archiver(settings, () -> Optional.of(leader), () -> OWN, leader.log())) {
             archiver.start();
             Callable<Optional<Instant>> snapshotAt = () -> archiver.state().flatMap(BackupReport::snapshotAt);

@@ -70,6 +70,7 @@ final class HostileDayIT {
     private Archive archive;
     private EnsembleId ensemble;
     private int leading;
+    private Duration clockRightAt = Duration.ZERO;
     private Optional<Instant> beforeRestore = Optional.empty();
 
     static LongStream seeds() {
@@ -88,6 +89,7 @@ final class HostileDayIT {
         start();
         for (int event = 0; event < EVENTS; event++) {
             happen();
+            correctALastingClock();
             System.out.printf(
                     "%s: %s, clock %s, writes %s%n",
                     leader.realTime(),
@@ -135,6 +137,17 @@ final class HostileDayIT {
                     leader.pass(Duration.ofSeconds(random.nextInt(100)));
                 }
             }
+        }
+    }
+
+    /** A clock that is wrong for longer than the retention counts as right. */
+    private void correctALastingClock() throws Exception {
+        if (!offsets.get(leading).isZero()
+                && leader.passed().minus(clockRightAt).toHours() >= 12) {
+            setClock(Duration.ZERO);
+        }
+        if (offsets.get(leading).isZero()) {
+            clockRightAt = leader.passed();
         }
     }
 

@@ -71,7 +71,7 @@ public final class DatabaseSearch {
     private static MemberFailure ambiguous(String finding) {
         return new MemberFailure(
                 MemberExit.FOREIGN_DISK,
-                finding + "; give the version-2 that the server did not use another name, such as version-2.unused");
+                finding + "; rename the directory that the server did not use, for example to version-2.unused");
     }
 
     /** Other places count only if the usual ones have nothing, because administrators keep copies on volumes. */

@@ -67,18 +67,18 @@ class ChartPackageTest {
         JsonObject config = JsonObject.read("config", ChartPackage.read(chart).config());
 
         assertThat(config.text("name")).isEqualTo("zookeeper");
-        assertThat(config.text("version")).isEqualTo("0.1.0");
-        assertThat(config.text("appVersion")).isEqualTo("3.9.6-0.1.0");
+        assertThat(config.text("version")).isEqualTo("0.2.0");
+        assertThat(config.text("appVersion")).isEqualTo("3.10.0-0.2.0");
     }
 
     @Test
     void itHasTheAnnotationsHelmWrites() throws IOException {
         assertThat(ChartPackage.read(chart).annotations(SampleImage.BUILT))
                 .containsEntry("org.opencontainers.image.title", "zookeeper")
-                .containsEntry("org.opencontainers.image.version", "0.1.0")
+                .containsEntry("org.opencontainers.image.version", "0.2.0")
                 .containsEntry("org.opencontainers.image.description", "a sample")
                 .containsEntry("org.opencontainers.image.created", "2026-11-23T00:00:00Z")
-                .containsEntry("images", "- arkeeper/zookeeper:3.9.6-0.1.0");
+                .containsEntry("images", "- arkeeper/zookeeper:3.10.0-0.2.0");
     }
 
     @Test
@@ -91,13 +91,13 @@ class ChartPackageTest {
     void notesAreTheVersionsSection() throws IOException {
         Path changelog = Files.write(
                 directory.resolve("CHANGELOG.md"),
-                "# Changelog\n\n## 0.2.0\n\n- new\n\n## Unreleased (0.1.0)\n\n### Added\n\n- old\n\n## 0.0.9\n"
+                "# Changelog\n\n## 0.3.0\n\n- new\n\n## Unreleased (0.2.0)\n\n### Added\n\n- old\n\n## 0.0.9\n"
                         .getBytes(UTF_8));
 
-        assertThat(ReleaseNotes.read(changelog, "0.2.0")).isEqualTo("# Arkeeper 0.2.0\n\n- new\n");
-        assertThat(ReleaseNotes.read(changelog, "0.1.0")).isEqualTo("# Arkeeper 0.1.0\n\n### Added\n\n- old\n");
-        assertThatThrownBy(() -> ReleaseNotes.read(changelog, "0.3.0"))
-                .hasMessage("%s has no section for version 0.3.0, expected a line '## 0.3.0'", changelog);
+        assertThat(ReleaseNotes.read(changelog, "0.3.0")).isEqualTo("# Arkeeper 0.3.0\n\n- new\n");
+        assertThat(ReleaseNotes.read(changelog, "0.2.0")).isEqualTo("# Arkeeper 0.2.0\n\n### Added\n\n- old\n");
+        assertThatThrownBy(() -> ReleaseNotes.read(changelog, "0.4.0"))
+                .hasMessage("%s has no section for version 0.4.0, expected a line '## 0.4.0'", changelog);
     }
 
     private static List<String> names(byte[] tgz) throws IOException {

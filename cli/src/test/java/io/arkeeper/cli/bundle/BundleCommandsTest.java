@@ -63,7 +63,7 @@ class BundleCommandsTest {
 
         assertThat(run("sign", "--key", keys + ".key", file)).isEqualTo(new BundleRun(0, file + " is signed\n", ""));
         assertThat(run("verify", "--key", keys + ".pub", file).out())
-                .startsWith(file + ": Arkeeper 0.1.0, ")
+                .startsWith(file + ": Arkeeper 0.2.0, ")
                 .endsWith("signed with the key in %s.pub: lock, image, image linux/amd64, chart\n".formatted(keys));
     }
 
@@ -157,10 +157,10 @@ class BundleCommandsTest {
         assertThat(run("inspect", bundle()).out().lines().map(line -> line.replaceFirst("sha256:.*", "sha256")
                         .strip()))
                 .contains(
-                        "Arkeeper 0.1.0 with ZooKeeper 3.9.6, 2026-11-23T00:00:00Z",
-                        "image docker.io/arkeeper/zookeeper:3.9.6-0.1.0",
+                        "Arkeeper 0.2.0 with ZooKeeper 3.10.0, 2026-11-23T00:00:00Z",
+                        "image docker.io/arkeeper/zookeeper:3.10.0-0.2.0",
                         "not signed",
-                        "image  arkeeper/zookeeper:3.9.6-0.1.0         0.0 MiB  sha256",
+                        "image  arkeeper/zookeeper:3.10.0-0.2.0         0.0 MiB  sha256",
                         "linux/amd64  base   0.0 MiB  sha256",
                         "org.example:x  1        cli  MIT");
     }
@@ -170,10 +170,10 @@ class BundleCommandsTest {
         JsonObject json = JsonObject.read(
                 "output", run("inspect", "-o", "json", bundle()).out().getBytes(UTF_8));
 
-        assertThat(json.text("reference")).isEqualTo("docker.io/arkeeper/zookeeper:3.9.6-0.1.0");
+        assertThat(json.text("reference")).isEqualTo("docker.io/arkeeper/zookeeper:3.10.0-0.2.0");
         assertThat(json.objects("components").getFirst().texts("licences")).containsExactly("MIT");
         assertThat(run("inspect", "--sbom", bundle()).out()).startsWith("{\"bomFormat\":\"CycloneDX\"");
-        assertThat(run("inspect", "--notes", bundle()).out()).isEqualTo("# Arkeeper 0.1.0\n");
+        assertThat(run("inspect", "--notes", bundle()).out()).isEqualTo("# Arkeeper 0.2.0\n");
     }
 
     private Path advisories(String fixed) throws IOException {

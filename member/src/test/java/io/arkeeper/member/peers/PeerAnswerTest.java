@@ -48,13 +48,13 @@ final class PeerAnswerTest {
     void anotherMemberOrAnotherZooKeeperVersionMustNotJoin() {
         String disk = ",\"disk\":{\"content\":\"EMPTY\"}";
 
-        assertThat(PeerAnswer.read(PEER, body(disk + ",\"zookeeper\":\"3.9.1\""))
+        assertThat(PeerAnswer.read(PEER, body(disk + ",\"zookeeper\":\"3.10.1\""))
                         .objection())
                 .isEmpty();
         assertThat(PeerAnswer.read(PEER, body(disk + ",\"zookeeper\":\"3.8.4\""))
                         .objection())
                 .hasValueSatisfying(reason -> assertThat(reason)
-                        .startsWith("it runs ZooKeeper 3.8.4, which is too old for the leader's 3.9."));
+                        .startsWith("it runs ZooKeeper 3.8.4, which is too old for the leader's 3.10."));
         assertThat(PeerAnswer.read(new MemberIdentity("other", "zk", 1), body(disk))
                         .objection())
                 .hasValue("it is prod/zk-1");

@@ -87,6 +87,8 @@ final class EverythingTest {
             Map.entry("auth.quorum.user", "another name in AuthIT"),
             Map.entry("startEmpty", "an upgrade without adopt in DependencyIT"),
             Map.entry("backup.s3.region", "a server with a region in BackupPageIT"),
+            Map.entry("backup.s3.serverSideEncryption", "a server that encrypts"),
+            Map.entry("backup.s3.kmsKeyId", "a key management service"),
             Map.entry("backup.s3.virtualHosted", "a DNS name for the bucket"),
             Map.entry("backup.retentionDays", "a test that runs for hours"),
             Map.entry("backup.snapshotHours", "a test that runs for hours"),

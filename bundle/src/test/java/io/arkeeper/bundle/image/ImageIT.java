@@ -235,12 +235,18 @@ class ImageIT {
 
             assertThat(containers.exec(0, "/opt/zookeeper/bin/zkCli.sh", "create", "/foo", "bar"))
                     .contains("Created /foo");
-            assertThat(containers.exec(1, "zkCli.sh", "get", "/foo").lines()).endsWith("bar");
+            assertThat(containers
+                            .exec(1, "zkCli.sh", "-waitforconnection", "get", "/foo")
+                            .lines())
+                    .endsWith("bar");
             // extraEnv may name a locale that the image does not have
             assertThat(containers.exec(0, "env", "LC_ALL=zh_CN.GB18030", "zkCli.sh", "create", "/配置", "值 é"))
                     .contains("Created /配置");
             assertThat(containers.exec(1, "zkCli.sh", "ls", "/")).contains("配置");
-            assertThat(containers.exec(2, "zkCli.sh", "get", "/配置").lines()).endsWith("值 é");
+            assertThat(containers
+                            .exec(2, "zkCli.sh", "-waitforconnection", "get", "/配置")
+                            .lines())
+                    .endsWith("值 é");
             assertThat(containers.exec(2, "zkServer.sh", "status").lines())
                     .last()
                     .asString()

@@ -113,7 +113,7 @@ final class UnappliedTransactionST {
             }
 
             client.create("/zookeeper/quota/a", null, OPEN_ACL_UNSAFE, PERSISTENT);
-            client.create("/zookeeper/quota/a/zookeeper_stats", null, OPEN_ACL_UNSAFE, PERSISTENT);
+            client.create("/zookeeper/quota/a/zookeeper_stats", new byte[0], OPEN_ACL_UNSAFE, PERSISTENT);
 
             assertThat(client.getData("/zookeeper/quota/a/zookeeper_stats", false, null))
                     .asString(UTF_8)

@@ -160,7 +160,7 @@ class BundleCommandsTest {
                         "Arkeeper 0.2.0 with ZooKeeper 3.10.0, 2026-11-23T00:00:00Z",
                         "image docker.io/arkeeper/zookeeper:3.10.0-0.2.0",
                         "not signed",
-                        "image  arkeeper/zookeeper:3.10.0-0.2.0         0.0 MiB  sha256",
+                        "image  arkeeper/zookeeper:3.10.0-0.2.0        0.0 MiB  sha256",
                         "linux/amd64  base   0.0 MiB  sha256",
                         "org.example:x  1        cli  MIT");
     }

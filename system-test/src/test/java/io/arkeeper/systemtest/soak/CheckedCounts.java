@@ -10,9 +10,18 @@ package io.arkeeper.systemtest.soak;
  * @param ephemerals ephemeral znodes that disappeared in time while faults happened
  * @param excused stale reads after a {@code sync} that are no violation
  */
-record CheckedCounts(long heard, long unheard, long compareAndSets, long refused, long ephemerals, long excused) {
+record CheckedCounts(
+        long heard,
+        long unheard,
+        long compareAndSets,
+        long refused,
+        long ephemerals,
+        long excused,
+        WatchCheck.Counts watches,
+        LockCheck.Counts locks) {
 
-    static final CheckedCounts NOTHING = new CheckedCounts(0, 0, 0, 0, 0, 0);
+    static final CheckedCounts NOTHING =
+            new CheckedCounts(0, 0, 0, 0, 0, 0, WatchCheck.Counts.NOTHING, LockCheck.Counts.NOTHING);
 
     CheckedCounts plus(CheckedCounts other) {
         return new CheckedCounts(
@@ -21,6 +30,8 @@ record CheckedCounts(long heard, long unheard, long compareAndSets, long refused
                 compareAndSets + other.compareAndSets,
                 refused + other.refused,
                 ephemerals + other.ephemerals,
-                excused + other.excused);
+                excused + other.excused,
+                watches.plus(other.watches),
+                locks.plus(other.locks));
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,10 @@ import org.apache.zookeeper.data.Stat;
 public final class CheckedWorkload {
 
     static final int CLIENTS = 16;
+    private static final int CHANGE_CLIENTS = 4;
+    private static final int CLIENTS_A_LOCK = 2;
+    private static final List<Duration> WATCH_PAUSES =
+            List.of(Duration.ofMillis(300), Duration.ofSeconds(5)); // 5 s: it pings
     private static final Duration CALM = Duration.ofSeconds(90);
     private static final int SYNC_SECONDS = 20;
 
@@ -37,6 +42,8 @@ public final class CheckedWorkload {
     private final List<Thread> clients = new ArrayList<>();
     private final EphemeralWatch watch;
     private long excused;
+    private WatchCheck.Counts watches = WatchCheck.Counts.NOTHING;
+    private LockCheck.Counts locks = LockCheck.Counts.NOTHING;
 
     /**
      * @param root the path below which they work, which no other client uses
@@ -55,11 +62,29 @@ public final class CheckedWorkload {
     public void start() {
         history.begin();
         for (int number = 0; number < CLIENTS; number++) {
-            WorkloadClient client = new WorkloadClient(servers, root, number, seed + number + 1, history, stop, pause);
-            clients.add(
-                    Thread.ofPlatform().daemon().name("soak-client-" + number).start(client));
+            start("client", new WorkloadClient(servers, root, number, seed + number + 1, history, stop, pause));
         }
-        clients.add(Thread.ofPlatform().daemon().name("soak-watch").start(watch));
+        start("ephemerals", watch);
+        Random seeds = new Random(seed);
+        for (int number = 0; number < CHANGE_CLIENTS; number++) {
+            start("changes", new ChangeClient(servers, root, seeds.nextLong(), stop));
+        }
+        for (Watch each : WatchClient.watches(root)) {
+            Duration between = WATCH_PAUSES.get(clients.size() % WATCH_PAUSES.size());
+            start("watch", new WatchClient(servers, root, each, between, history, stop));
+        }
+        for (String lock : LockClient.locks(root)) {
+            for (int number = 0; number < CLIENTS_A_LOCK; number++) {
+                start("lock", new LockClient(servers, lock, seeds.nextLong(), history, stop));
+            }
+        }
+    }
+
+    private void start(String name, Runnable client) {
+        clients.add(Thread.ofPlatform()
+                .daemon()
+                .name("soak-%s-%d".formatted(name, clients.size()))
+                .start(client));
     }
 
     public void stop() throws InterruptedException {
@@ -85,11 +110,11 @@ public final class CheckedWorkload {
      * @param members the connect string of each member, by its name
      */
     public List<String> violations(Map<String, String> members) throws Exception {
-        return violations(members, List.of());
+        return violations(members, List.of(), List.of());
     }
 
     /** @param doubts the periods in which a leader may not have known that there was another one */
-    List<String> violations(Map<String, String> members, List<Period> doubts) throws Exception {
+    List<String> violations(Map<String, String> members, List<Period> doubts, List<Freeze> freezes) throws Exception {
         List<String> violations = new ArrayList<>(surprises());
         for (Map.Entry<String, String> member : members.entrySet()) {
             violations.addAll(lastLook(member.getKey(), member.getValue()));
@@ -98,13 +123,28 @@ public final class CheckedWorkload {
         excused = registers.excused();
         violations.addAll(registers.violations());
         violations.addAll(SequenceCheck.violations(history.sequences()));
+        try (ZooKeeper client = TestEnsemble.connect(String.join(",", members.values()))) {
+            WatchCheck.Result watched = WatchCheck.of(ChangeClient.committed(client, root), history.watchingSessions());
+            watches = watched.counts();
+            violations.addAll(watched.violations());
+        }
+        LockCheck.Result locked = LockCheck.of(history.holds(), history.fencedWrites(), freezes);
+        locks = locked.counts();
+        violations.addAll(locked.violations());
         return violations;
     }
 
     /** The number of checked operations. Call it after {@code violations}. */
     CheckedCounts checked() {
         return new CheckedCounts(
-                history.heard(), history.unheard(), history.compareAndSets(), history.refused(), watch.gone(), excused);
+                history.heard(),
+                history.unheard(),
+                history.compareAndSets(),
+                history.refused(),
+                watch.gone(),
+                excused,
+                watches,
+                locks);
     }
 
     /** The number of operations with a known outcome, all of them checked. */
@@ -132,6 +172,11 @@ public final class CheckedWorkload {
                 make(client, root + "/alive");
                 make(client, root + "/barrier");
                 make(client, root + "/watch");
+                make(client, root + ChangeClient.WATCHED);
+                make(client, root + ChangeClient.JOURNAL);
+                for (String lock : LockClient.locks(root)) {
+                    make(client, lock);
+                }
                 for (String register : WorkloadClient.registers(root)) {
                     make(client, register);
                 }

@@ -78,6 +78,8 @@ final class FaultInjectionST {
                 .until(() -> workload.checked().ephemerals() > 0);
 
         assertThat(violations(workload)).isEmpty();
+        assertThat(workload.checked().watches().events()).isPositive();
+        assertThat(workload.checked().locks().holds()).isPositive();
         assertThat(workload.checked().refused())
                 .as("of %s", workload.checked())
                 .isBetween(1L, workload.checked().compareAndSets() - 1);
@@ -93,6 +95,24 @@ final class FaultInjectionST {
             lost = children(tamperer, root + "/unique").getFirst();
             tamperer.delete(lost, -1);
             tamperer.multi(recreate(root + "/r0"));
+            tamperer.create(
+                    root + ChangeClient.WATCHED + "/c",
+                    new byte[0],
+                    ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                    CreateMode.PERSISTENT);
+            for (String lock : LockClient.locks(root)) { // all, because a holder may be about to release one
+                await("a lock is taken from its holder")
+                        .atMost(DEADLINE)
+                        .ignoreExceptions()
+                        .until(() -> {
+                            List<String> contenders =
+                                    children(tamperer, lock).stream().sorted().toList();
+                            if (contenders.size() > 1) {
+                                tamperer.delete(contenders.getFirst(), -1);
+                            }
+                            return contenders.size() > 1;
+                        });
+            }
             Stat first = new Stat();
             byte[] old = tamperer.getData(root + "/r2", false, first);
             eventually(() -> tamperer.multi(recreateQueue(tamperer, root + "/queue")));
@@ -119,6 +139,8 @@ final class FaultInjectionST {
         assertTold(violations, root + "/r1: 'from nowhere' was read and never written");
         assertTold(violations, root + "/r2: '%s' is both version %s and version %s");
         assertTold(violations, root + "/queue: number %s was given twice");
+        assertTold(violations, "RECURSIVE watch on %s: NodeCreated " + root + "/watched/c at %s was never committed%s");
+        assertTold(violations, root + "/lock%s had two holders: %s");
         assertTold(violations, root + "/queue: number %s was given after number %s");
     }
 

@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -27,7 +28,8 @@ final class FaultInjector {
     private final List<Fault> happened = new ArrayList<>();
     private final List<Period> doubts = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
-    private final Set<String> paused = new HashSet<>();
+    private final List<Freeze> freezes = new ArrayList<>();
+    private final Map<String, Long> paused = new HashMap<>(); // since when
     private final Set<Integer> sizes = new TreeSet<>();
     private int pairs;
     private OptionalLong inDoubtSince = OptionalLong.empty();
@@ -71,6 +73,10 @@ final class FaultInjector {
     /** The periods in which a leader may not have known that there was another one. */
     List<Period> doubts() {
         return List.copyOf(doubts);
+    }
+
+    List<Freeze> freezes() {
+        return List.copyOf(freezes);
     }
 
     List<String> violations() {
@@ -183,7 +189,7 @@ final class FaultInjector {
         List<String> running = ensemble.running();
         return members().stream()
                 .filter(running::contains)
-                .filter(pod -> !paused.contains(pod))
+                .filter(pod -> !paused.containsKey(pod))
                 .toList();
     }
 
@@ -234,14 +240,17 @@ final class FaultInjector {
 
     private boolean pause(String pod) {
         try {
+            long since = System.nanoTime();
             ensemble.pods().pause(pod);
-            return paused.add(pod);
+            paused.put(pod, since);
+            return true;
         } catch (IllegalStateException e) {
             return false; // an earlier fault ended it just now
         }
     }
 
-    private void resume(String pod) {
+    private void resume(String pod, long since) {
+        freezes.add(new Freeze(ensemble.pods().address(pod), new Period(since, System.nanoTime())));
         try {
             ensemble.pods().resume(pod);
         } catch (IllegalStateException e) {

@@ -19,6 +19,9 @@ final class History {
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> endedEphemerals = new ConcurrentHashMap<>();
     private final Queue<String> surprises = new ConcurrentLinkedQueue<>();
+    private final Queue<Queue<Observation>> watching = new ConcurrentLinkedQueue<>();
+    private final Queue<LockCheck.Hold> holds = new ConcurrentLinkedQueue<>();
+    private final Queue<LockCheck.FencedWrite> fenced = new ConcurrentLinkedQueue<>();
     private final LongAdder known = new LongAdder();
     private final LongAdder unknown = new LongAdder();
     private final LongAdder compareAndSets = new LongAdder();
@@ -53,6 +56,21 @@ final class History {
         acknowledge(path);
     }
 
+    void add(LockCheck.Hold hold) {
+        holds.add(hold);
+    }
+
+    void add(LockCheck.FencedWrite write) {
+        fenced.add(write);
+    }
+
+    /** Where a session with a watch notes what it is told. */
+    Queue<Observation> newWatchingSession() {
+        Queue<Observation> session = new ConcurrentLinkedQueue<>();
+        watching.add(session);
+        return session;
+    }
+
     /** An acknowledged create of a path that is never deleted. */
     void acknowledge(String path) {
         acknowledged.add(path);
@@ -82,6 +100,18 @@ final class History {
 
     List<SequentialCreate> sequences() {
         return new ArrayList<>(sequences);
+    }
+
+    List<List<Observation>> watchingSessions() {
+        return watching.stream().map(List::copyOf).toList();
+    }
+
+    List<LockCheck.Hold> holds() {
+        return List.copyOf(holds);
+    }
+
+    List<LockCheck.FencedWrite> fencedWrites() {
+        return List.copyOf(fenced);
     }
 
     Collection<String> acknowledged() {

@@ -68,12 +68,19 @@ record Schedule(int servers, List<Step> steps) {
                 random.nextLong());
     }
 
-    /** Faults that members notice only by a timeout must sometimes last longer than that. */
+    /**
+     * Faults that members notice only by a timeout must sometimes last longer than that, than a member holds connections,
+     * and than a session.
+     */
     private static int lasts(Random random, Fault fault, Optional<Fault> second) {
-        boolean silent = fault == Fault.RESCALE // so that it is interrupted at any point
-                || fault.castsDoubtOnTheLeader()
-                || second.map(Fault::castsDoubtOnTheLeader).orElse(false);
-        return 100 + random.nextInt(silent ? 3_200 : 900);
+        if (fault == Fault.RESCALE) {
+            return 100 + random.nextInt(3_200); // so that it is interrupted at any point
+        }
+        if (!fault.castsDoubtOnTheLeader()
+                && !second.map(Fault::castsDoubtOnTheLeader).orElse(false)) {
+            return 100 + random.nextInt(900);
+        }
+        return random.nextBoolean() ? 100 + random.nextInt(1_900) : 2_000 + random.nextInt(10_001);
     }
 
     private static Fault any(Random random, List<Fault> possible, int servers) {

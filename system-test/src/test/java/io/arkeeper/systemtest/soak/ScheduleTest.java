@@ -46,6 +46,17 @@ final class ScheduleTest {
     }
 
     @Test
+    void theLeaderIsFrozenAndCutOffForEachTimeUpToTwelveSeconds() {
+        for (Fault fault : List.of(Fault.PAUSE_LEADER, Fault.ISOLATE_LEADER, Fault.SPLIT_OFF_LEADER)) {
+            assertThat(steps(step -> step.fault() == fault).stream()
+                            .map(step -> step.after().toSeconds() / 2 * 2))
+                    .as("%s", fault)
+                    .contains(0L, 2L, 4L, 6L, 8L, 10L)
+                    .allMatch(seconds -> seconds <= 12);
+        }
+    }
+
+    @Test
     void whatTheMachineCannotDoIsNotPlanned() {
         Set<Fault> possible = ALL.stream()
                 .filter(fault -> fault.need() == Fault.Need.NOTHING)

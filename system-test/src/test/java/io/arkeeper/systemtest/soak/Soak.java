@@ -62,7 +62,7 @@ record Soak(Duration pause) {
             tally.add(seed, result);
             System.out.printf(
                     "round %d, seed %d, %d s: %d faults, %d operations checked, %d of unknown outcome, at most %d ms"
-                            + " without a write, %d violations%n",
+                            + " without a write, %d watch events, %d connections outlived an election, %d violations%n",
                     tally.rounds(),
                     seed,
                     elapsed(start).toSeconds(),
@@ -70,6 +70,8 @@ record Soak(Duration pause) {
                     result.checked().heard(),
                     result.checked().unheard(),
                     result.longestPause().toMillis(),
+                    result.checked().watches().events(),
+                    result.checked().watches().kept(),
                     result.violations().size());
             if (!result.violations().isEmpty()) {
                 tell(schedule, result.violations());

@@ -27,7 +27,9 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
                 wiped, restarted, moved and scaled, and their network is cut. The whole history of each round is checked: no acknowledged
                 write is lost, registers are linearizable, sequence numbers are unique and in order, no ephemeral znode outlives its session.
                 %d rounds (`SEED` %d to %d) in %d minutes: %,d faults of %d kinds, %,d operations checked and %,d of unknown outcome, %d
-                violations, at most %.1f s without an acknowledged write.
+                violations, at most %.1f s without an acknowledged write. Other clients watch znodes and take locks: no event is missed, false,
+                repeated or late, and no lock has two holders. %,d events and %,d locks were checked. %,d connections with a watch outlived an
+                election and got %,d events afterwards; %,d locks were kept through one.
                 """,
                 CheckedWorkload.CLIENTS,
                 tally.rounds(),
@@ -41,7 +43,12 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
                 checked.heard(),
                 checked.unheard(),
                 tally.violations().size(),
-                tally.longestPause().toMillis() / 1000.0);
+                tally.longestPause().toMillis() / 1000.0,
+                checked.watches().events(),
+                checked.locks().holds(),
+                checked.watches().kept(),
+                checked.watches().eventsAfterElection(),
+                checked.locks().kept());
     }
 
     /** More details, to check that the run covered what it should. */
@@ -53,6 +60,8 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
                 compare-and-sets: %d, %d of them refused
                 ephemeral znodes seen to go during the faults: %d
                 reads after `sync` that were stale and may be: %d
+                writes under a lock: %d
+                two holders of a lock where plain ZooKeeper allows it: %d
                 longest time without an acknowledged write: seed %d
                 faults:
                 %s
@@ -67,6 +76,8 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
                         checked.refused(),
                         checked.ephemerals(),
                         checked.excused(),
+                        checked.locks().writes(),
+                        checked.locks().excused(),
                         tally.seedOfLongestPause(),
                         lines(Stream.of(Fault.values())
                                 .filter(fault -> tally.times(fault) > 0)

@@ -72,7 +72,7 @@ final class SoakRound {
         List<String> violations = new ArrayList<>(injector.violations());
         Map<String, String> members =
                 ensemble.running().stream().collect(Collectors.toMap(pod -> pod, ensemble::clientsOf));
-        violations.addAll(workload.violations(members, injector.doubts()));
+        violations.addAll(workload.violations(members, injector.doubts(), injector.freezes()));
         for (String pod : members.keySet()) {
             violations.addAll(VolumeCheck.violations(pod, ensemble.pods().data(pod)));
         }

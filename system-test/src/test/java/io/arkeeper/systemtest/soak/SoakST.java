@@ -149,6 +149,8 @@ final class SoakST {
                 .as("what happened")
                 .containsAll(schedule.steps().stream().flatMap(SoakST::faults).collect(Collectors.toSet()));
         assertThat(result.checked().heard()).isGreaterThan(100);
+        assertThat(result.checked().watches().events()).isPositive();
+        assertThat(result.checked().locks().writes()).isPositive();
         return round.servers();
     }
 }

@@ -494,6 +494,10 @@ rbac:
   # -- Whether members may also create Events in their namespace. The leader then reports there, as in its log, each member
   # that gets or gives up a vote. A change restarts the members one at a time.
   events: false
+  # -- Whether the leader takes a member that most voters cannot reach, as on a dead node, out of the client Service within
+  # seconds. Members may then patch the status of the release's pods, and whoever installs needs that permission too; the
+  # role admin lacks it. A change restarts the members one at a time.
+  markUnreachable: false
 
 networkPolicy:
   # -- Whether a NetworkPolicy limits connections to the members: other members can connect to all ports but `controlPort`,

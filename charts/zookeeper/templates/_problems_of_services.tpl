@@ -37,6 +37,9 @@ Rights for the namespace's default service account, which all pods without a ser
 {{- if and .Values.rbac.create (not (include "arkeeper.serviceAccountName" .)) }}
 rbac.create is true, but the members have no service account of their own; set serviceAccount.create to true, set serviceAccount.name, or set rbac.create to false
 {{- end -}}
+{{- if and .Values.rbac.markUnreachable (not .Values.rbac.create) }}
+rbac.markUnreachable is true and rbac.create is false, but members need a token to mark pods; set rbac.create to true or rbac.markUnreachable to false
+{{- end }}
 {{- if and .Values.rbac.events (not .Values.rbac.create) }}
 rbac.events is true and rbac.create is false, but members need a token to create Events; set rbac.create to true or rbac.events to false
 {{- end -}}

@@ -26,6 +26,22 @@ rules:
     verbs:
       - create
   {{- end }}
+  {{- if .Values.rbac.markUnreachable }}
+  {{- /* All seven voters are listed, so that kubectl scale needs no change of the Role. */}}
+  - apiGroups:
+      - ""
+    resources:
+      - pods/status
+    resourceNames:
+      {{- range until 7 }}
+      - {{ printf "%s-%d" (include "arkeeper.fullname" $) . | quote }}
+      {{- end }}
+      {{- range until (int .Values.observers) }}
+      - {{ printf "%s-observer-%d" (include "arkeeper.fullname" $) . | quote }}
+      {{- end }}
+    verbs:
+      - patch
+  {{- end }}
 {{- end -}}
 {{- if .Values.rbac.create }}
 {{- include "zookeeper.merged" (list . "role" (include "zookeeper.role" .)) }}

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LeastPrivilegeTest {
 
     private static final String EVERYTHING =
-            "{observers: 1, txnLog: {storage: 1Gi}, rbac: {events: true}, auditLog: true,"
+            "{observers: 1, txnLog: {storage: 1Gi}, rbac: {events: true, markUnreachable: true}, auditLog: true,"
                     + " networkPolicy: {enabled: true, egress: true}, podMonitor: {enabled: true},"
                     + " externalAccess: {type: NodePort}}";
     private static final String LOCKED = "{observers: 1, tls: {enabled: true}, auth: {required: true,"
@@ -121,6 +121,12 @@ class LeastPrivilegeTest {
                 JsonObject its = rule.getAsJsonObject();
                 if (its.getAsJsonArray("resources").toString().equals("[\"events\"]")) {
                     assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"create\"]");
+                } else if (its.getAsJsonArray("resources").toString().equals("[\"pods/status\"]")) {
+                    assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"patch\"]");
+                    assertThat(its.getAsJsonArray("resourceNames"))
+                            .map(JsonElement::getAsString)
+                            .hasSize(8)
+                            .contains("myzk-zookeeper-6", "myzk-zookeeper-observer-0");
                 } else {
                     assertThat(its.getAsJsonArray("resources").toString()).isEqualTo("[\"statefulsets\"]");
                     assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"get\"]");

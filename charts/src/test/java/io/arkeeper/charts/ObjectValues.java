@@ -15,6 +15,7 @@ import static io.arkeeper.charts.Example.example;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Values that add objects, and those of {@code merge}. */
@@ -58,6 +59,15 @@ final class ObjectValues {
                         "rbac: {events: true}",
                         configuredToo("events=true"),
                         "Role/myzk-zookeeper rules[1]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"events\"],\"verbs\":[\"create\"]}"),
+                example(
+                        "rbac.markUnreachable",
+                        "rbac: {markUnreachable: true}",
+                        configuredToo("markUnreachable=true"),
+                        "Role/myzk-zookeeper rules[1]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"pods/status\"],\"resourceNames\":["
+                                + IntStream.range(0, 7)
+                                        .mapToObj("\"myzk-zookeeper-%d\""::formatted)
+                                        .collect(Collectors.joining(","))
+                                + "],\"verbs\":[\"patch\"]}"),
                 example("networkPolicy.enabled", "networkPolicy: {enabled: true}", added("networkpolicy.yaml")),
                 policy(
                         "clients",

@@ -9,6 +9,7 @@ import io.arkeeper.member.http.HttpLimits;
 import io.arkeeper.member.http.MemberHttp;
 import io.arkeeper.member.kubernetes.ApiServer;
 import io.arkeeper.member.kubernetes.EventSender;
+import io.arkeeper.member.kubernetes.PodStatusClient;
 import io.arkeeper.member.kubernetes.StatefulSetReader;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.log.LogFormat;
@@ -104,6 +105,7 @@ public final class Main {
                 metrics,
                 new StatefulSetReader(api, namespace),
                 settings.options().events() ? events : change -> LOG.debug("no Event: rbac.events is not set"),
+                new PodStatusClient(api, namespace, InstantSource.system()),
                 new SecureRandom());
         Thread stopper = new Thread(() -> stopCleanly(member), "stop");
         try (MemberHttp http = new MemberHttp(

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.membership.Scale;
 import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.kubernetes.ApiServer;
+import io.arkeeper.member.kubernetes.PodStatusClient;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.testing.TestMember;
@@ -17,8 +19,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -187,6 +191,8 @@ final class DisksIT {
                     new Metrics(),
                     statefulSet -> new Scale.Unknown("a test"),
                     change -> {},
+                    new PodStatusClient(
+                            ApiServer.of(Map.of()), settings.identity().namespace(), InstantSource.system()),
                     new SecureRandom());
             assertThat(catchThrowableOfType(MemberFailure.class, second::run))
                     .hasMessage("%s is locked by another process; stop the other member that uses this volume"

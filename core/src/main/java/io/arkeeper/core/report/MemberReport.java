@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param backup empty unless it leads and has a {@code backup.target}
  * @param tls empty if it has no certificate
  * @param applyFailure why it does not start; or, if it is not {@code BROKEN}, why its run before has ended
+ * @param unreachable addresses of members that answer none of its connections; only with {@code rbac.markUnreachable}
  */
 public record MemberReport(
         String name,
@@ -57,7 +58,8 @@ public record MemberReport(
         Optional<TlsReport> tls,
         AuthReport auth,
         Optional<AdoptionReport> adoption,
-        Optional<ApplyFailure> applyFailure) {
+        Optional<ApplyFailure> applyFailure,
+        List<String> unreachable) {
 
     public static final String PATH = "/api/v1/member";
 
@@ -95,7 +97,8 @@ public record MemberReport(
                 fields.object("tls").map(TlsReport::from),
                 AuthReport.from(fields.object("auth").orElse(FieldReader.EMPTY)),
                 fields.object("adoption").map(AdoptionReport::from),
-                fields.object("applyFailure").map(ApplyFailure::from));
+                fields.object("applyFailure").map(ApplyFailure::from),
+                fields.texts("unreachable"));
     }
 
     public Map<String, Object> toMap() {
@@ -136,6 +139,7 @@ public record MemberReport(
                 .put("auth", auth.toMap())
                 .putIfKnown("adoption", adoption.map(AdoptionReport::toMap))
                 .putIfKnown("applyFailure", applyFailure.map(ApplyFailure::toMap))
+                .putIfKnown("unreachable", Optional.of(unreachable).filter(addresses -> !addresses.isEmpty()))
                 .toMap();
     }
 

@@ -83,7 +83,8 @@ final class MemberReporter {
                 member.tls().map(MemberReporter::tls),
                 auth(member.auth()),
                 member.adoption().map(MemberAdoption::report),
-                member.applyFailure());
+                member.applyFailure(),
+                member.unreachable());
     }
 
     private VolumeReport volume(MemberStatus status) {

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /**
  * Kubernetes' API, with the pod's service account.
@@ -94,16 +105,67 @@ public final class ApiServer {
         return ask("POST", path, Optional.of(json));
     }
 
-    /** Takes a few seconds at most. */
-    private Reply ask(String method, String path, Optional<String> json) throws Silence {
-        URI uri = address.orElseThrow(() -> new Silence("this process runs in no Kubernetes pod", false))
+    /** A strategic merge patch, on a connection of its own: {@link HttpURLConnection} refuses this method. */
+    Reply patch(String path, String json) throws Silence {
+        URI uri = uri(path);
+        byte[] body = json.getBytes(UTF_8);
+        try (Socket socket = new Socket(Proxy.NO_PROXY);
+                DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(Http1Config.DEFAULT)) {
+            ClassicHttpRequest request = new BasicClassicHttpRequest("PATCH", uri.getRawPath());
+            request.setHeader("Host", uri.getRawAuthority());
+            request.setHeader("Authorization", "Bearer " + token());
+            request.setHeader("Accept", "application/json");
+            request.setHeader("Content-Type", "application/strategic-merge-patch+json");
+            request.setHeader("Content-Length", body.length);
+            request.setEntity(new ByteArrayEntity(body, null));
+            connection.bind(connect(socket, uri));
+            connection.sendRequestHeader(request);
+            connection.sendRequestEntity(request);
+            connection.flush();
+            ClassicHttpResponse response = connection.receiveResponseHeader();
+            connection.receiveResponseEntity(response);
+            return new Reply(
+                    response.getCode(),
+                    response.getCode() / 100 == 2 && response.getEntity() != null
+                            ? new String(response.getEntity().getContent().readNBytes(LARGEST_OBJECT), UTF_8)
+                            : "");
+        } catch (IOException | GeneralSecurityException | HttpException e) {
+            throw new Silence("Kubernetes' API does not answer: " + e, true);
+        }
+    }
+
+    private Socket connect(Socket socket, URI uri) throws IOException, GeneralSecurityException {
+        socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), TIMEOUT_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
+        socket.setTcpNoDelay(true);
+        if (!uri.getScheme().equals("https")) {
+            return socket;
+        }
+        SSLSocket secure = (SSLSocket) sockets(Files.readString(serviceAccount.resolve("ca.crt")))
+                .createSocket(socket, uri.getHost(), uri.getPort(), true);
+        SSLParameters parameters = secure.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        secure.setSSLParameters(parameters);
+        return secure;
+    }
+
+    private URI uri(String path) throws Silence {
+        return address.orElseThrow(() -> new Silence("this process runs in no Kubernetes pod", false))
                 .resolve(path);
+    }
+
+    private String token() throws Silence, IOException {
         Path token = serviceAccount.resolve("token");
         if (!Files.exists(token)) {
             throw new Silence("no service account token is mounted", false);
         }
+        return Files.readString(token).strip();
+    }
+
+    /** Takes a few seconds at most. */
+    private Reply ask(String method, String path, Optional<String> json) throws Silence {
         try {
-            HttpURLConnection connection = open(uri, Files.readString(token).strip());
+            HttpURLConnection connection = open(uri(path), token());
             connection.setRequestMethod(method);
             if (json.isPresent()) {
                 connection.setDoOutput(true);

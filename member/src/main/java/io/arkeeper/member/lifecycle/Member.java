@@ -34,6 +34,7 @@ import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.membership.LeaderLoop;
 import io.arkeeper.member.membership.MembershipReport;
 import io.arkeeper.member.membership.PerformedChange;
+import io.arkeeper.member.membership.PodReadiness;
 import io.arkeeper.member.membership.WantedReplicas;
 import io.arkeeper.member.metrics.AuthMetrics;
 import io.arkeeper.member.metrics.DiskMetrics;
@@ -100,6 +101,7 @@ public final class Member {
     private final Consumer<Change> events;
     private final RandomGenerator random;
     private final ApplyFailures applyFailures;
+    private final UnreachableMembers unreachable;
     private final CurrentStatus status = new CurrentStatus();
     private final StopRequest stop = new StopRequest();
     private final AtomicBoolean leaving = new AtomicBoolean();
@@ -114,6 +116,7 @@ public final class Member {
      * @param metrics takes ZooKeeper's metrics
      * @param scales asks Kubernetes how many pods a StatefulSet wants
      * @param events is told of each change of the membership that this member made
+     * @param pods takes unreachable members out of the Services, with {@code rbac.markUnreachable}
      * @param random creates ids of ensembles, and tickets; must be unpredictable
      */
     public Member(
@@ -121,6 +124,7 @@ public final class Member {
             Metrics metrics,
             Function<String, Scale> scales,
             Consumer<Change> events,
+            PodReadiness pods,
             RandomGenerator random) {
         this.scales = scales;
         this.events = events;
@@ -136,6 +140,7 @@ public final class Member {
                 new SuperuserSessions(settings.identity().toString(), System::nanoTime, random, Logging.superuser());
         this.questions =
                 new PeerQuestions(settings.identity(), settings.topology(), tls.map(Function.<PeerTls>identity()));
+        this.unreachable = new UnreachableMembers(settings, status::get, this::others, questions, pods);
         this.adoption = new AdoptionStart(settings, status, stop, topology, questions, random);
         this.seatRelease = new SeatRelease(
                 settings.identity(),
@@ -292,6 +297,7 @@ public final class Member {
             diskWatch.start();
             membership.start();
             chroots.start();
+            unreachable.start();
             backup = settings.backup().target().map(_ -> new MemberBackup(settings, own, embedded, status, metrics));
             archiver().ifPresent(running -> running.compareClockWith(this::leadersTime));
             leaderLoop = Optional.of(membership);
@@ -422,6 +428,11 @@ public final class Member {
         return applyFailures.last();
     }
 
+    /** See {@link io.arkeeper.core.report.MemberReport#unreachable()}. */
+    public List<String> unreachable() {
+        return unreachable.addresses();
+    }
+
     /** How clients and members authenticate. */
     public MemberAuth auth() {
         return auth;
@@ -480,6 +491,7 @@ public final class Member {
         adoption.current().ifPresent(MemberAdoption::close);
         tls.ifPresent(MemberTls::close);
         auth.close();
+        unreachable.close();
         questions.close();
         disk.ifPresent(MemberDisk::close);
     }

@@ -15,6 +15,7 @@ import io.arkeeper.member.Versions;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Reads the JSON of a peer's {@code /api/v1/member} as far as forming and joining need it. */
 final class PeerAnswer {
@@ -56,7 +57,8 @@ final class PeerAnswer {
                     false,
                     Optional.of(tls),
                     Optional.empty(),
-                    report.time());
+                    report.time(),
+                    Set.of());
         }
         return new PeerReport(
                 statement,
@@ -65,7 +67,8 @@ final class PeerAnswer {
                 report.leaving(),
                 Optional.of(tls),
                 objection(report),
-                report.time());
+                report.time(),
+                Set.copyOf(report.unreachable()));
     }
 
     private static Optional<String> objection(MemberReport report) {

@@ -9,6 +9,7 @@ import io.arkeeper.core.tls.TlsState;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * A peer's report about itself, as far as other members need it.
@@ -20,6 +21,7 @@ import java.util.OptionalLong;
  * @param tls its state of TLS between members; empty if it did not answer
  * @param objection why it must not join: it is another member, or runs another version
  * @param time its clock when it answered
+ * @param unreachable the addresses of members that it cannot reach
  */
 public record PeerReport(
         PeerStatement statement,
@@ -28,7 +30,8 @@ public record PeerReport(
         boolean leaving,
         Optional<TlsState> tls,
         Optional<String> objection,
-        Optional<Instant> time) {
+        Optional<Instant> time,
+        Set<String> unreachable) {
 
     static PeerReport silent(String reason) {
         return new PeerReport(
@@ -38,7 +41,8 @@ public record PeerReport(
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Set.of());
     }
 
     /** Of another member than the expected one, which is not asked anything. */
@@ -50,7 +54,8 @@ public record PeerReport(
                 false,
                 Optional.empty(),
                 Optional.of("it is " + other),
-                Optional.empty());
+                Optional.empty(),
+                Set.of());
     }
 
     /** The member that answered, where that is not the one that was asked. */

@@ -59,6 +59,21 @@ final class ApiServerIT {
     }
 
     @Test
+    void aPatchChecksTheNameInTheCertificate() throws Exception {
+        TestAuthority authority = new TestAuthority("cluster");
+        mount(authority);
+        HttpsServer server = start(authority);
+        try {
+            assertThat(api(server).patch(PATH, "{}").body()).isEqualTo("{}");
+            URI other = URI.create("https://127.0.0.1:" + server.getAddress().getPort());
+            assertThatThrownBy(() -> new ApiServer(Optional.of(other), serviceAccount).patch(PATH, "{}"))
+                    .hasMessageContaining("No subject alternative names matching");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
     void aConnectionIsUsedAgain() throws Exception {
         TestAuthority authority = new TestAuthority("cluster");
         mount(authority);

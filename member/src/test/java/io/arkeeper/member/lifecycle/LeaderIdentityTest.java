@@ -13,6 +13,7 @@ import io.arkeeper.member.peers.PeerReport;
 import io.arkeeper.member.server.ServerView;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,8 @@ final class LeaderIdentityTest {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        Set.of()));
     }
 
     private Optional<EnsembleId> findAs(String role) {

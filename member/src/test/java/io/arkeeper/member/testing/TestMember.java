@@ -18,6 +18,8 @@ import io.arkeeper.member.config.MemberOptions;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.TlsSettings;
 import io.arkeeper.member.http.MemberHttp;
+import io.arkeeper.member.kubernetes.ApiServer;
+import io.arkeeper.member.kubernetes.PodStatusClient;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.log.LogFormat;
 import io.arkeeper.member.log.LogLevel;
@@ -33,6 +35,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +64,13 @@ public final class TestMember implements AutoCloseable {
     private TestMember(MemberSettings settings, Function<String, Scale> scales, Consumer<Change> events) {
         Metrics metrics = Metrics.ofProcess();
         this.settings = settings;
-        this.member = new Member(settings, metrics, scales, events, new SecureRandom());
+        this.member = new Member(
+                settings,
+                metrics,
+                scales,
+                events,
+                new PodStatusClient(ApiServer.of(Map.of()), settings.identity().namespace(), InstantSource.system()),
+                new SecureRandom());
         this.http = new MemberHttp(member, metrics, () -> {}, Instant.EPOCH);
     }
 

@@ -108,7 +108,7 @@ final class Everything {
               annotations: {example.com/owner: search}
               memberAnnotations: [{example.com/host: zk0.example}]
             serviceAccount: {name: coordination-members, annotations: {example.com/owner: search}}
-            rbac: {events: true}
+            rbac: {events: true, markUnreachable: true}
             networkPolicy:
               enabled: true
               clients: [{podSelector: {}}]

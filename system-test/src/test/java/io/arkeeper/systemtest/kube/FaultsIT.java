@@ -40,10 +40,15 @@ final class FaultsIT {
 
     @BeforeAll
     static void requireCluster() {
-        cluster = Cluster.require();
+        cluster = requireNodes();
+    }
+
+    static Cluster requireNodes() {
+        Cluster found = Cluster.require();
         if (Cluster.variable("ARKEEPER_TEST_CHANGES_CLUSTER").isEmpty()) {
             throw Cluster.skip("ARKEEPER_TEST_CHANGES_CLUSTER is not set, and these tests drain and stop nodes");
         }
+        return found;
     }
 
     @Test
@@ -86,7 +91,9 @@ final class FaultsIT {
             try (Writer writer = Writer.start(namespace, RELEASE, other)) {
                 power("DOWN", node);
                 try {
-                    await().atMost(DEADLINE).pollInterval(POLL).until(() -> isNodeReady(node), ready -> !ready);
+                    await().atMost(DEADLINE)
+                            .pollInterval(POLL)
+                            .until(() -> isNodeReady(cluster, node), ready -> !ready);
                 } finally {
                     power("UP", node);
                 }
@@ -182,14 +189,14 @@ final class FaultsIT {
                 "--ignore-daemonsets");
     }
 
-    private static void power(String way, String node) {
+    static void power(String way, String node) {
         String program = Cluster.variable("ARKEEPER_TEST_NODE_" + way)
                 .orElseThrow(() -> Cluster.skip("ARKEEPER_TEST_NODE_" + way + " is not set"));
         Ended ended = Program.run(List.of(program, node), "");
         assertThat(ended.exitCode()).as(ended.output()).isZero();
     }
 
-    private static boolean isNodeReady(String node) {
+    static boolean isNodeReady(Cluster cluster, String node) {
         return cluster.kubectl("get", "node", node, "-o", "jsonpath={.status.conditions[?(@.type==\"Ready\")].status}")
                 .equals("True");
     }

@@ -7,7 +7,9 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +67,51 @@ final class ReleaseUpgradeST {
 
         assertThat(versions()).containsOnly("3.9.6");
         writes.stopAndCheck(ensemble);
+    }
+
+    /** A released leader would serve on after a pause, and does not record the moves of sessions. */
+    @Test
+    @Tag("long")
+    void underAReleasedLeaderFollowersWaitAsBefore_andReleasedFollowersKeepANewLeader() throws Exception {
+        ReleasedMember member = ReleasedMember.of(LAST, home);
+        ensemble = TestEnsemble.started(root, TestRelease.WITH_DEFAULT_TICKS, member.distribution());
+        writes = CheckedWrites.to(ensemble);
+        String released = ensemble.leader();
+        List<String> upgraded =
+                ensemble.names().stream().filter(pod -> !pod.equals(released)).toList();
+        member.upgrade();
+        upgraded.forEach(this::replace);
+        member.rollBack();
+
+        try (IdleWatcher watcher = new IdleWatcher(ensemble.clientsOf(upgraded.getFirst()))) {
+            pauseBeyondOneTick(released);
+            assertThat(ensemble.leader()).isEqualTo(released);
+            assertThat(watcher.seen()).isEmpty();
+            replace(released);
+            watcher.awaitSeen("Disconnected");
+        }
+
+        String leader = ensemble.leader();
+        String follower =
+                upgraded.stream().filter(pod -> !pod.equals(leader)).findFirst().orElseThrow();
+        Optional<Long> epoch = ensemble.ask(leader).orElseThrow().epoch();
+        try (SessionSocket first = new SessionSocket(ensemble.clientsOf(follower));
+                SessionSocket moved = first.moveTo(ensemble.clientsOf(released))) {
+            moved.create(1, "/moved");
+            assertThat(List.of(moved.read(), first.read())).containsExactly("1 OK", "closed");
+        }
+        pauseBeyondOneTick(follower); // the released follower alone gives the leader its majority
+        assertThat(upgraded).contains(leader);
+        assertThat(ensemble.ask(leader).orElseThrow().epoch()).isEqualTo(epoch);
+        writes.awaitMore(20);
+        writes.stopAndCheck(ensemble);
+    }
+
+    private void pauseBeyondOneTick(String pod) {
+        ensemble.pods().pause(pod);
+        await().pollDelay(Duration.ofSeconds(4)).until(() -> true);
+        ensemble.pods().resume(pod);
+        writes.awaitMore(20);
     }
 
     /** CVE-2026-100300: the released members log the transaction, and never start again. */

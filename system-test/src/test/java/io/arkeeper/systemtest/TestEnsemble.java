@@ -310,6 +310,15 @@ public final class TestEnsemble implements AutoCloseable {
         return eventually("one of " + candidates + " leads", () -> leaderAmong(candidates));
     }
 
+    /** The same by the probes, because reports are only for members once TLS is required. */
+    String awaitLeaderByProbes(List<String> candidates) {
+        return eventually("one of " + candidates + " leads", () -> candidates.stream()
+                .filter(pod -> HttpGet.from(pods.address(pod), HTTP, "/readyz", QUESTION)
+                        .body()
+                        .startsWith("leads "))
+                .findFirst());
+    }
+
     /** Waits for a leader that is ready, and returns its pod. */
     String leader() {
         return eventually("a member leads", () -> names().stream()

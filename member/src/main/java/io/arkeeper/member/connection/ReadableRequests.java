@@ -47,6 +47,11 @@ public final class ReadableRequests {
     private final CounterSet refused = LabelledCounter.of("arkeeper_malformed_requests_total", changes());
     private final BlockedClients blocked = new BlockedClients();
 
+    /** Whether requests of this {@link OpCode} change something. */
+    public static boolean isChange(int type) {
+        return RECORDS.containsKey(type);
+    }
+
     /** The names of the requests that change something. */
     public static Stream<String> changes() {
         return RECORDS.keySet().stream().map(Request::op2String);

@@ -14,7 +14,7 @@ import org.apache.zookeeper.txn.TxnHeader;
  *
  * <p>After such a failure ZooKeeper elects a leader and serves again, from a tree that holds a part of the transaction.
  */
-public final class WatchedDatabase extends DatabaseForClients {
+public class WatchedDatabase extends DatabaseForClients {
 
     private final Consumer<NotApplied> failed;
 

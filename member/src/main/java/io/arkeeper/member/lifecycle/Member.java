@@ -248,6 +248,7 @@ public final class Member {
                 metrics,
                 new ForeignEnsembleLookup(status, topology, questions),
                 tls.map(Function.<QuorumSecurity>identity()).orElse(QuorumSecurity.PLAINTEXT),
+                settings.options().failover(),
                 new ProcessContext(
                         tls.map(MemberTls::store),
                         auth.logins(),

@@ -1,6 +1,7 @@
 package io.arkeeper.member.server;
 
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.Failover;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.database.DatabaseState;
@@ -66,6 +67,7 @@ public final class EmbeddedServer {
     private final Metrics metrics;
     private final ForeignEnsembles foreign;
     private final QuorumSecurity security;
+    private final Failover failover;
     private final ProcessContext context;
     private final Optional<MemberAdoption> adoption;
     private final Consumer<NotApplied> applyFailed;
@@ -82,6 +84,7 @@ public final class EmbeddedServer {
      * @param metrics takes ZooKeeper's metrics
      * @param foreign recognises members of other ensembles, which neither follow nor vote here
      * @param security how it connects to the other members
+     * @param failover what it does about a lost leader
      * @param context of this process, once the server runs
      * @param adoption present if it takes over an old ensemble, or has done so
      * @param applyFailed is told if the running server fails to apply a transaction, and must end the process
@@ -93,6 +96,7 @@ public final class EmbeddedServer {
             Metrics metrics,
             ForeignEnsembles foreign,
             QuorumSecurity security,
+            Failover failover,
             ProcessContext context,
             Optional<MemberAdoption> adoption,
             Consumer<NotApplied> applyFailed) {
@@ -102,6 +106,7 @@ public final class EmbeddedServer {
         this.metrics = metrics;
         this.foreign = foreign;
         this.security = security;
+        this.failover = failover;
         this.context = context;
         this.adoption = adoption;
         this.applyFailed = applyFailed;
@@ -423,6 +428,7 @@ public final class EmbeddedServer {
                             new Failures())
                     : new GuardedPeer(
                             bindAddress, () -> stopped, foreign, security, context.blockedMembers(), new Failures());
+            peer.setFailover(failover);
             return peer;
         }
     }

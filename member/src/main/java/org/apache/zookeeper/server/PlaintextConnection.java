@@ -27,6 +27,10 @@ public abstract class PlaintextConnection extends NIOServerCnxn implements Addre
     private static final VarHandle ANSWERS = answers();
 
     private final InetSocketAddress from;
+
+    @SuppressWarnings("this-escape") // it only keeps the reference
+    private final HoldableConnection holdable = new HoldableConnection(this);
+
     private boolean hasReadRequest; // only one thread reads at a time
     private volatile boolean receives = true;
 
@@ -44,6 +48,26 @@ public abstract class PlaintextConnection extends NIOServerCnxn implements Addre
     @Override
     public final InetSocketAddress from() {
         return from;
+    }
+
+    final HoldableConnection holdable() {
+        return holdable;
+    }
+
+    /** @param parts of one message: its length, its header and its body; or all in one for the first */
+    @Override
+    public void sendBuffer(ByteBuffer... parts) {
+        if (isClose(parts[0])) {
+            holdable.ends();
+        }
+        if (!holdable.keepsOutput(parts.length > 1 ? parts[1].getInt(0) : 0, () -> super.sendBuffer(parts))) {
+            super.sendBuffer(parts);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // as ZooKeeper recognises it
+    private static boolean isClose(ByteBuffer buffer) {
+        return buffer == ServerCnxnFactory.closeConn;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.arkeeper.member.connection.MalformedInput;
 import io.arkeeper.member.connection.RequestAssembler;
 import io.arkeeper.member.connection.UnreadAnswerBudget;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
@@ -66,6 +67,7 @@ public final class TlsConnections extends NettyServerCnxnFactory {
 
     private static final AttributeKey<NettyServerCnxn> ZOOKEEPERS = AttributeKey.valueOf("NettyServerCnxn");
     private static final String TLS = "ssl"; // ZooKeeper's name of the handler
+    private static final int XID_AT = Integer.BYTES; // behind the length
     private static final int ERROR_AT = 2 * Integer.BYTES + Long.BYTES; // behind the length, the number, and the zxid
 
     private static final AttributeKey<OpenConnection> OWN = AttributeKey.valueOf(TlsConnections.class, "own");
@@ -138,6 +140,11 @@ public final class TlsConnections extends NettyServerCnxnFactory {
         promise.tryFailure(new ClosedChannelException());
     }
 
+    /** Empty once the connection has ended. */
+    static Optional<HoldableConnection> holdable(NettyServerCnxn connection) {
+        return Optional.ofNullable(connection.getChannel().attr(OWN).get()).map(OpenConnection::holdable);
+    }
+
     private static void expire(NettyServerCnxn connection) {
         if (connection.getSessionId() == 0) {
             ServerMetrics.getMetrics().SESSIONLESS_CONNECTIONS_EXPIRED.add(1);
@@ -152,13 +159,15 @@ public final class TlsConnections extends NettyServerCnxnFactory {
      * @param requests the bytes of requests that have not arrived completely
      * @param share the memory that these bytes take
      * @param answers the memory of its unread answers
+     * @param holdable keeps its requests and answers during an election
      */
     private record OpenConnection(
             NettyServerCnxn connection,
             Future<?> deadline,
             RequestAssembler requests,
             PartialRequestBudget.Share share,
-            UnreadAnswerBudget.Share answers) {
+            UnreadAnswerBudget.Share answers,
+            HoldableConnection holdable) {
 
         /** The requests that have arrived completely by now. */
         ByteBuf read(ByteBuf bytes) {
@@ -207,17 +216,28 @@ public final class TlsConnections extends NettyServerCnxnFactory {
     private static final class AnswerCounter extends ChannelOutboundHandlerAdapter {
 
         private final UnreadAnswerBudget.Share answers;
+        private final HoldableConnection holdable;
 
-        AnswerCounter(UnreadAnswerBudget.Share answers) {
+        AnswerCounter(UnreadAnswerBudget.Share answers, HoldableConnection holdable) {
             this.answers = answers;
+            this.holdable = holdable;
         }
 
         @Override
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-            if (answers.queuesCopy(message instanceof ByteBuf answer ? answer.readableBytes() : 0)) {
-                Future<?> _ = context.write(message, promise.addListener(_ -> answers.sent()));
-            } else {
+            ByteBuf answer = message instanceof ByteBuf bytes ? bytes : Unpooled.EMPTY_BUFFER;
+            if (!answers.queuesCopy(answer.readableBytes())) {
                 drop(message, promise);
+                return;
+            }
+            ChannelPromise counted = promise.addListener(_ -> answers.sent());
+            Runnable later = () -> {
+                Future<?> _ = context.writeAndFlush(message, counted);
+            };
+            // ZooKeeper writes an empty buffer to close a connection, which must not wait
+            if (answer.readableBytes() < XID_AT + Integer.BYTES
+                    || !holdable.keepsOutput(answer.getInt(answer.readerIndex() + XID_AT), later)) {
+                Future<?> _ = context.write(message, counted);
             }
         }
     }
@@ -268,7 +288,8 @@ public final class TlsConnections extends NettyServerCnxnFactory {
             if (connection != null) {
                 UnreadAnswerBudget.Share answers = unread.of(address(context), () -> abort(connection, context));
                 Future<?> _ = context.channel().closeFuture().addListener(_ -> answers.end());
-                context.pipeline().addLast(ImmediateEventExecutor.INSTANCE, new AnswerCounter(answers));
+                HoldableConnection holdable = new HoldableConnection(connection);
+                context.pipeline().addLast(ImmediateEventExecutor.INSTANCE, new AnswerCounter(answers, holdable));
                 Future<?> deadline = context.executor()
                         .schedule(() -> expire(connection), sessionless.toNanos(), TimeUnit.NANOSECONDS);
                 PartialRequestBudget.Share share =
@@ -280,7 +301,8 @@ public final class TlsConnections extends NettyServerCnxnFactory {
                                 deadline,
                                 new RequestAssembler(BinaryInputArchive.maxBuffer),
                                 share,
-                                answers));
+                                answers,
+                                holdable));
             }
         }
 

@@ -44,6 +44,7 @@ final class Everything {
             tickTimeMs: 1000
             initTicks: 30
             syncTicks: 10
+            failover: {detectSilence: false, holdConnections: false}
             clientCnxns: 100
             snapRetain: 4
             purgeHours: 2

@@ -1,7 +1,9 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.database.NotApplied;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.ZooKeeperServerListener;
@@ -34,14 +36,31 @@ final class ApplyThread {
 
     /** Takes the server's lock only if the thread has ended: a shutdown ends it too, and holds that lock meanwhile. */
     void check(ZooKeeperServer server) {
-        CommitProcessor thread =
+        if (of(server)
+                        .filter(thread -> thread.getState() == Thread.State.TERMINATED)
+                        .isPresent()
+                && isRunningAfterLock(server)) {
+            report();
+        }
+    }
+
+    /** Empty before the server has started. */
+    static Optional<CommitProcessor> of(ZooKeeperServer server) {
+        return Optional.ofNullable(
                 switch (server) {
                     case LeaderZooKeeperServer leader -> leader.commitProcessor;
                     case LearnerZooKeeperServer learner -> learner.commitProcessor;
                     default -> null;
-                };
-        if (thread != null && thread.getState() == Thread.State.TERMINATED && isRunningAfterLock(server)) {
-            report();
+                });
+    }
+
+    /** ZooKeeper's shutdown tells the thread to end, and does not wait for it. */
+    static boolean endsWithin(ZooKeeperServer server, Duration time) {
+        try {
+            return of(server).orElseThrow().join(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.apache.zookeeper.server.quorum.FastLeaderElection.Notification;
@@ -43,6 +44,7 @@ final class ElectionInbox extends LinkedBlockingQueue<Notification> {
     private final Supplier<Ballot> own;
     private final Supplier<Set<Long>> others;
     private final LongPredicate lost;
+    private final BooleanSupplier votes;
     private final Map<Long, Notification> latest = new HashMap<>(); // used by the electing thread only
 
     /**
@@ -50,12 +52,19 @@ final class ElectionInbox extends LinkedBlockingQueue<Notification> {
      * @param own the current vote of this server
      * @param others the ids of the other voters
      * @param lost whether the server with this id was the last leader and is disconnected
+     * @param votes whether this server is a voter
      */
-    ElectionInbox(Duration finalWait, Supplier<Ballot> own, Supplier<Set<Long>> others, LongPredicate lost) {
+    ElectionInbox(
+            Duration finalWait,
+            Supplier<Ballot> own,
+            Supplier<Set<Long>> others,
+            LongPredicate lost,
+            BooleanSupplier votes) {
         this.finalWait = finalWait;
         this.own = own;
         this.others = others;
         this.lost = lost;
+        this.votes = votes;
     }
 
     /** Replaces the queue of {@code election}. Call it before the first election. */
@@ -68,8 +77,8 @@ final class ElectionInbox extends LinkedBlockingQueue<Notification> {
                         election.proposedEpoch,
                         election.logicalclock.get()),
                 () -> others(peer),
-                voter ->
-                        voter == peer.getCurrentVote().getId() && !election.manager.senderWorkerMap.containsKey(voter));
+                voter -> voter == peer.getCurrentVote().getId() && !election.manager.senderWorkerMap.containsKey(voter),
+                () -> peer.getCurrentAndNextConfigVoters().contains(peer.getMyId()));
         LinkedBlockingQueue<Notification> before = election.recvqueue;
         election.recvqueue = inbox;
         before.drainTo(inbox);
@@ -79,6 +88,15 @@ final class ElectionInbox extends LinkedBlockingQueue<Notification> {
         Set<Long> voters = peer.getCurrentAndNextConfigVoters();
         voters.remove(peer.getMyId());
         return voters;
+    }
+
+    /**
+     * A voter that is electing answers a server without a vote with its former leader. That server would count the answer
+     * as a vote, and wait {@code initLimit} for a leader that is frozen.
+     */
+    @Override
+    public boolean offer(Notification vote) {
+        return (vote.state == ServerState.LOOKING && !votes.getAsBoolean()) || super.offer(vote);
     }
 
     @Override

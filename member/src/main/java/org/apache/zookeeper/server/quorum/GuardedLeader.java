@@ -3,10 +3,12 @@ package org.apache.zookeeper.server.quorum;
 import io.arkeeper.member.admission.ConnectionFilter;
 import io.arkeeper.member.admission.FilteringServerSocket;
 import io.arkeeper.member.admission.QuorumMessageParser;
+import io.arkeeper.member.failover.SessionClaims;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -15,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A leader whose quorum port stands behind a {@link ConnectionFilter}, that takes no followers of other ensembles, and
- * that looks for a leader again as soon as no quorum can follow it.
+ * that looks for a leader again as soon as no quorum can follow it, or its majority is silent.
  *
  * <p>ZooKeeper's {@link Leader} accepts each follower with a known number, and waits {@code initLimit} for a quorum
  * even where the other servers follow another leader already.
@@ -27,15 +29,62 @@ public final class GuardedLeader extends OrderedSyncLeader {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedLeader.class);
 
     private final GuardedPeer peer;
+    private final LeaderOwnTerm term;
     private final long heardBefore;
     private final Object lock = new Object();
     private Thread waiting; // guarded by the lock
     private boolean givenUp; // guarded by the lock
 
-    GuardedLeader(GuardedPeer peer, LeaderZooKeeperServer server) throws IOException {
+    GuardedLeader(GuardedPeer peer, GuardedLeaderServer server) throws IOException {
         super(peer, server);
         this.peer = peer;
+        this.term = new LeaderOwnTerm(peer, this, server);
         this.heardBefore = peer.lostQuorum().heard();
+    }
+
+    /** A quorum is synchronized, and the server runs. */
+    void serves() {
+        term.serves();
+    }
+
+    @Override
+    void lead() throws IOException, InterruptedException {
+        try {
+            super.lead();
+        } catch (InterruptedException e) {
+            String why = term.end().orElseThrow(() -> e);
+            LOG.warn("stops leading: {}", why);
+            shutdown(why);
+        } finally {
+            term.end();
+        }
+    }
+
+    @Override
+    void shutdown(String reason) {
+        term.end();
+        super.shutdown(reason);
+    }
+
+    /** A client connects again at another member, or that member asks about the sessions that it holds. */
+    @Override
+    public void revalidateSession(QuorumPacket question, LearnerHandler member) throws IOException {
+        if (SessionClaims.matches(question.getData())) {
+            term.answerClaim(question, member);
+        } else if (term.recordsMoves()) {
+            ByteBuffer data = ByteBuffer.wrap(question.getData());
+            term.server().moves().move(data.getLong(), data.getInt(), member.getSid(), () -> answer(question, member));
+        } else {
+            super.revalidateSession(question, member);
+        }
+    }
+
+    private void answer(QuorumPacket question, LearnerHandler member) {
+        try {
+            super.revalidateSession(question, member);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // it reads and writes arrays
+        }
     }
 
     /**

@@ -4,11 +4,16 @@ import io.arkeeper.member.connection.ReadableRequests;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.server.CheckedPrepRequestProcessor;
 import org.apache.zookeeper.server.ContainerManager;
 import org.apache.zookeeper.server.FinalRequestProcessor;
+import org.apache.zookeeper.server.HoldableConnection;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.RequestProcessor;
+import org.apache.zookeeper.server.RequestRecord;
+import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
 import org.apache.zookeeper.server.ZooKeeperServerListener;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 
@@ -26,18 +31,19 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 final class GuardedLeaderServer extends LeaderZooKeeperServer {
 
     private final ReadableRequests readable = new ReadableRequests();
-    private final ApplyThread applyThread;
+    private final SessionMoves moves = new SessionMoves(this);
+    private final GuardedPeer peer;
     private Optional<ContainerManager> containers = Optional.empty();
 
     GuardedLeaderServer(FileTxnSnapLog files, GuardedPeer self) throws IOException {
         super(files, self, self.getZkDb());
-        applyThread = self.applyThread();
+        peer = self;
     }
 
     @Override
     public void loadData() throws IOException, InterruptedException {
-        if (self instanceof AdoptingPeer peer
-                && peer.awaitsFirstLeader()
+        if (peer instanceof AdoptingPeer adopting
+                && adopting.awaitsFirstLeader()
                 && getZKDatabase().isInitialized()) {
             // Clients would wait for ZooKeeper's snapshot here. The transaction log has everything.
             setZxid(getZKDatabase().getDataTreeLastProcessedZxid());
@@ -68,13 +74,46 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
     }
 
     @Override
+    public void finishSessionInit(ServerCnxn connection, boolean valid) {
+        HoldableConnection.beginsSession(connection, valid);
+        super.finishSessionInit(connection, valid);
+    }
+
+    @Override
+    public void processPacket(ServerCnxn connection, RequestHeader header, RequestRecord request) throws IOException {
+        if (HoldableConnection.admits(connection, header, request)) {
+            super.processPacket(connection, header, request);
+        }
+    }
+
+    /** A client of the leader connects again. */
+    @Override
+    protected void revalidateSession(ServerCnxn connection, long session, int timeout) throws IOException {
+        if (!peer.holdsConnections()) {
+            super.revalidateSession(connection, session, timeout);
+            return;
+        }
+        moves.move(session, timeout, peer.getMyId(), () -> {
+            try {
+                super.revalidateSession(connection, session, timeout);
+            } catch (IOException e) {
+                connection.close(DisconnectReason.IO_EXCEPTION_IN_SESSION_INIT);
+            }
+        });
+    }
+
+    SessionMoves moves() {
+        return moves;
+    }
+
+    @Override
     public void submitRequestNow(Request request) {
         super.submitRequestNow(readable.orError(request));
     }
 
     @Override
     public ZooKeeperServerListener getZooKeeperServerListener() {
-        return applyThread.listener(super.getZooKeeperServerListener());
+        return peer.applyThread().listener(super.getZooKeeperServerListener());
     }
 
     @Override

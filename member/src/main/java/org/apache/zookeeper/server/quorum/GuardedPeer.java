@@ -1,6 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.Failover;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.member.admission.BlockedAddresses;
 import io.arkeeper.member.admission.ConnectionFilter;
@@ -13,11 +14,9 @@ import io.arkeeper.member.admission.PlaintextCheck;
 import io.arkeeper.member.admission.QuorumSecurity;
 import io.arkeeper.member.admission.RefusalReason;
 import io.arkeeper.member.connection.LabelledCounter;
-import io.arkeeper.member.connection.ReadableRequests;
 import io.arkeeper.member.database.DatabaseForClients;
 import io.arkeeper.member.database.GuardedDatabase;
 import io.arkeeper.member.database.ServerFailures;
-import io.arkeeper.member.database.WatchedDatabase;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,17 +25,19 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.metrics.CounterSet;
-import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
+import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZKDatabase;
-import org.apache.zookeeper.server.ZooKeeperServerListener;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.auth.QuorumAuthServer;
 import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
@@ -56,17 +57,17 @@ import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
  *       moment. ZooKeeper has one setting for the life of the process.
  *   <li>The database writes nothing after a failed write, and is compared with the leader's.
  *   <li>A failure to apply a transaction is reported, see {@link ApplyThread}.
+ *   <li>Silence ends a term early, see {@link LearnerTerm} and {@link MajorityWatch}.
+ *   <li>Clients' connections outlive a term, see {@link HeldConnections}.
  * </ul>
  *
- * <p>It is in ZooKeeper's package because the constructors of {@link Follower} and {@link Observer} and the server side
- * of logins are package-private.
+ * <p>It is in ZooKeeper's package because the server side of logins and the client ports are package-private.
  */
 public class GuardedPeer extends QuorumPeer {
 
     private static final int LAST_SERVER = 255; // ZooKeeper gives negative numbers to learners that have none
     private static final int MOST_WAITING = 256; // connections on each port; an ensemble has fewer members
     private static final Duration TIME_TO_IDENTIFY = Duration.ofSeconds(5); // with a TLS handshake on a busy machine
-    private static final Duration FOLLOWER_TIMEOUT = Duration.ofMillis(400); // as long as ZooKeeper's own follower
 
     private final Optional<InetAddress> bindAddress;
     private final BooleanSupplier stopped;
@@ -77,9 +78,11 @@ public class GuardedPeer extends QuorumPeer {
     private final ServerFailures failures;
     private final ApplyThread applyThread;
     private final LostQuorumDetector lostQuorum = new LostQuorumDetector();
+    private final HeldConnections held = new HeldConnections();
     private final ThreadLocal<Boolean> callsWithTls = new ThreadLocal<>();
     private volatile Optional<GuardedLeader> candidate = Optional.empty(); // while it waits for a quorum
     private volatile Optional<StaticConfig> staticConfig = Optional.empty();
+    private volatile Failover failover = Failover.DEFAULT;
     private volatile boolean learnsWithTls;
     private volatile boolean makingLeader;
     private volatile Optional<DatabaseForClients> compared = Optional.empty();
@@ -151,7 +154,7 @@ public class GuardedPeer extends QuorumPeer {
     /** Takes one that compares its data with the leader's, and shows clients no addresses to connect to. */
     @Override
     public void setZKDatabase(ZKDatabase database) {
-        compared = Optional.of(new WatchedDatabase(getTxnFactory(), failures::applyFailed));
+        compared = Optional.of(new HoldingDatabase(this, failures::applyFailed));
         super.setZKDatabase(compared.get());
     }
 
@@ -172,6 +175,34 @@ public class GuardedPeer extends QuorumPeer {
 
     final ApplyThread applyThread() {
         return applyThread;
+    }
+
+    /** Call it before the peer starts. */
+    public final void setFailover(Failover chosen) {
+        failover = chosen;
+    }
+
+    final Failover failover() {
+        return failover;
+    }
+
+    final Duration syncTime() {
+        return Duration.ofMillis(getTickTime()).multipliedBy(getSyncLimit());
+    }
+
+    final Duration silenceLimit() {
+        return Failover.silenceLimit(Duration.ofMillis(getTickTime()), getSyncLimit());
+    }
+
+    /** Not where a read-only server takes over between terms, or followers ask about sessions in the name of observers. */
+    final boolean holdsConnections() {
+        return failover.holdConnections()
+                && !Boolean.getBoolean("readonlymode.enabled")
+                && getObserverMasterPort() <= 0;
+    }
+
+    final HeldConnections held() {
+        return held;
     }
 
     /** Closes the plaintext connections with other members, now that TLS is required. */
@@ -306,63 +337,47 @@ public class GuardedPeer extends QuorumPeer {
 
     @Override
     protected Follower makeFollower(FileTxnSnapLog logFactory) throws IOException {
-        LeaderAddress leaderAddress = learnFromLeader();
-        GuardedPeer peer = this;
-        ReadableRequests readable = new ReadableRequests();
-        FollowerZooKeeperServer server = new FollowerZooKeeperServer(logFactory, this, getZkDb()) {
-            @Override
-            public void submitRequestNow(Request request) {
-                super.submitRequestNow(readable.orError(request));
-            }
-
-            @Override
-            public ZooKeeperServerListener getZooKeeperServerListener() {
-                return applyThread.listener(super.getZooKeeperServerListener());
-            }
-        };
-        return new RetryingFollower(this, server, FOLLOWER_TIMEOUT, this::isConnectedWithLeader) {
-            @Override
-            protected void connectToLeader(MultipleAddresses address, String hostname) throws IOException {
-                super.connectToLeader(address, hostname);
-                peer.requireSameEnsemble(sock, hostname);
-            }
-
-            @Override
-            protected void sockConnect(Socket socket, InetSocketAddress leader, int timeout) throws IOException {
-                super.sockConnect(socket, leaderAddress.next(leader), timeout);
-            }
-        };
+        return new GuardedFollower(this, logFactory, learnFromLeader());
     }
 
     @Override
     protected Observer makeObserver(FileTxnSnapLog logFactory) throws IOException {
-        LeaderAddress leaderAddress = learnFromLeader();
-        GuardedPeer peer = this;
-        ReadableRequests readable = new ReadableRequests();
-        ObserverZooKeeperServer server = new ObserverZooKeeperServer(logFactory, this, getZkDb()) {
-            @Override
-            public void submitRequestNow(Request request) {
-                super.submitRequestNow(readable.orError(request));
-            }
+        return new GuardedObserver(this, logFactory, learnFromLeader());
+    }
 
-            @Override
-            public ZooKeeperServerListener getZooKeeperServerListener() {
-                return applyThread.listener(super.getZooKeeperServerListener());
-            }
-        };
-        return new Observer(this, server) {
-            @Override
-            protected void connectToLeader(MultipleAddresses address, String hostname) throws IOException {
-                super.connectToLeader(address, hostname);
-                peer.requireSameEnsemble(sock, hostname);
-            }
+    /** ZooKeeper's leader has no method that is called when it begins to serve. */
+    @Override
+    public void setZabState(ZabState state) {
+        super.setZabState(state);
+        if (state == ZabState.BROADCAST && leader instanceof GuardedLeader own) {
+            own.serves();
+        }
+    }
 
-            @Override
-            protected void sockConnect(Socket socket, InetSocketAddress leader, int timeout) throws IOException {
-                super.sockConnect(
-                        socket, leaderAddress.next(leader), Math.min(timeout, RetryingFollower.LONGEST_TRY_MS));
-            }
-        };
+    /** Called at the end of each term, and of each attempt to begin one. */
+    @Override
+    public void closeAllConnections() {
+        if (isRunning() && holdsConnections()) {
+            held.hold(
+                    clientPorts()
+                            .flatMap(port ->
+                                    StreamSupport.stream(port.getConnections().spliterator(), false))
+                            .toList(),
+                    syncTime());
+        } else {
+            super.closeAllConnections();
+        }
+    }
+
+    /** The session has connected to another member. */
+    final void closeConnectionOf(long session) {
+        if (holdsConnections()) {
+            clientPorts().forEach(port -> port.closeSession(session, DisconnectReason.CLIENT_RECONNECT));
+        }
+    }
+
+    private Stream<ServerCnxnFactory> clientPorts() {
+        return Stream.of(cnxnFactory, secureCnxnFactory).filter(Objects::nonNull);
     }
 
     /** Decides how and where this member connects to the elected leader. */
@@ -376,7 +391,7 @@ public class GuardedPeer extends QuorumPeer {
         return new LeaderAddress(votedFrom, learnsWithTls, address -> foreign.answersAt(address, elected));
     }
 
-    private boolean isConnectedWithLeader() {
+    final boolean isConnectedWithLeader() {
         return getQuorumCnxManager()
                 .senderWorkerMap
                 .containsKey(getCurrentVote().getId());
@@ -400,7 +415,7 @@ public class GuardedPeer extends QuorumPeer {
      * A leader cannot tell a follower of another ensemble from its own one with the same number, and would cut its log.
      * So the follower checks which member answers at the address of its leader's name, before it sends anything.
      */
-    private void requireSameEnsemble(Socket leader, String hostname) throws IOException {
+    final void requireSameEnsemble(Socket leader, String hostname) throws IOException {
         long sid = getCurrentVote().getId();
         if (isMember(sid) && foreign.isForeignAt(leader.getInetAddress(), new MemberId((int) sid))) {
             leader.close();

@@ -20,10 +20,11 @@ final class ElectionInboxTest {
     private static final Ballot OWN = new Ballot(3, 0x200000001L, 2, 7);
 
     private final Set<Long> lost = new HashSet<>();
+    private boolean votes = true;
     private int looks;
     private int looksUntilItEnds = Integer.MAX_VALUE;
-    private final ElectionInbox ballots =
-            new ElectionInbox(Duration.ofSeconds(FINAL_WAIT_SECONDS), () -> OWN, () -> Set.of(1L, 2L), this::isLost);
+    private final ElectionInbox ballots = new ElectionInbox(
+            Duration.ofSeconds(FINAL_WAIT_SECONDS), () -> OWN, () -> Set.of(1L, 2L), this::isLost, () -> votes);
 
     @Test
     void doesNotWaitWhereEveryOtherVoterHasVotedForTheSame() throws InterruptedException {
@@ -31,6 +32,16 @@ final class ElectionInboxTest {
         hear(2, OWN, ServerState.LOOKING);
 
         assertThat(finalPoll()).isNull();
+    }
+
+    @Test
+    void aServerWithoutAVoteHearsOnlyVotersThatHaveALeader() {
+        votes = false;
+
+        ballots.offer(vote(1, OWN, ServerState.LOOKING));
+        ballots.offer(vote(2, OWN, ServerState.FOLLOWING));
+
+        assertThat(ballots).extracting(vote -> vote.sid).containsExactly(2L);
     }
 
     @Test

@@ -1,0 +1,207 @@
+package org.apache.zookeeper.server.quorum;
+
+import io.arkeeper.member.connection.LabelledCounter;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.zookeeper.metrics.CounterSet;
+import org.apache.zookeeper.server.HoldableConnection;
+import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
+import org.apache.zookeeper.server.WaitingServer;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds clients' connections from the end of one term until the next one serves. ZooKeeper closes them all.
+ *
+ * <p>Watch events wait in the connection, because the tree changes by transactions that may never be committed. If the
+ * next leader lacks one of them, it has the tree replaced, and all connections close.
+ */
+final class HeldConnections {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HeldConnections.class);
+    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final int PART_OF_SESSION =
+            3; // an idle client has heard nothing for a third, and gives up after two
+    private static final Duration FOR_READS = Duration.ofMillis(100);
+    private static final Duration LOOK = Duration.ofMillis(20);
+
+    /** How a hold ends. */
+    enum Outcome {
+        RESUMED,
+        UNANSWERED_REQUEST,
+        TIMED_OUT,
+        DATA_REPLACED,
+        NOT_CONFIRMED,
+        CLOSED;
+
+        String key() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** @param epoch in which the connection was last served */
+    private record Held(long epoch, long untilNanos) {}
+
+    private record Serving(Term term, long epoch) {}
+
+    private final CounterSet outcomes = LabelledCounter.of(
+            "arkeeper_held_connections_total", Stream.of(Outcome.values()).map(Outcome::key));
+
+    // all guarded by this
+    private final Map<HoldableConnection, Held> held = new HashMap<>();
+    private Optional<Serving> serving = Optional.empty();
+    private Optional<ZooKeeperServer> ending = Optional.empty();
+
+    /**
+     * The term ends, or an attempt to begin one. Closes each connection that cannot be held.
+     *
+     * @param syncTime the silence after which ZooKeeper itself closes connections; no hold lasts beyond it
+     */
+    void hold(List<ServerCnxn> connections, Duration syncTime) {
+        List<HoldableConnection> begun = begin(connections, syncTime);
+        long end = System.nanoTime() + FOR_READS.toNanos();
+        while (begun.stream().anyMatch(HeldConnections::awaitsRead) && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        closeIf(connection -> !connection.isAnswered(), Outcome.UNANSWERED_REQUEST);
+        if (!begun.isEmpty()) {
+            Thread.ofPlatform().daemon().name("held-connections").start(this::closeInTime);
+        }
+    }
+
+    private static boolean awaitsRead(HoldableConnection connection) {
+        return connection.isInSession() && !connection.isAnswered() && !connection.awaitsLeader();
+    }
+
+    private synchronized List<HoldableConnection> begin(List<ServerCnxn> connections, Duration syncTime) {
+        Optional<Serving> ended = serving.filter(now -> now.term().recordsMoves());
+        serving = Optional.empty();
+        ending = ended.map(now -> now.term().server());
+        List<HoldableConnection> open = new ArrayList<>();
+        for (ServerCnxn connection : connections) {
+            HoldableConnection.of(connection)
+                    .filter(holdable -> holdable.isInSession() && (ended.isPresent() || held.containsKey(holdable)))
+                    .ifPresentOrElse(open::add, () -> connection.close(DisconnectReason.SERVER_SHUTDOWN));
+        }
+        open.removeIf(held::containsKey);
+        ended.filter(_ -> !open.isEmpty()).ifPresent(now -> holdAll(open, now, syncTime));
+        return open;
+    }
+
+    private void holdAll(List<HoldableConnection> connections, Serving ended, Duration syncTime) {
+        WaitingServer meanwhile = new WaitingServer(ended.term().server().getZKDatabase());
+        long longest = Math.min(
+                LONGEST.toNanos(), syncTime.minus(ended.term().silence()).toNanos());
+        for (HoldableConnection connection : connections) {
+            long session = TimeUnit.MILLISECONDS.toNanos(connection.sessionTimeout());
+            connection.hold(meanwhile);
+            held.put(
+                    connection,
+                    new Held(ended.epoch(), System.nanoTime() + Math.min(longest, session / PART_OF_SESSION)));
+        }
+    }
+
+    private void closeInTime() {
+        while (closeOverdue()) {
+            LockSupport.parkNanos(LOOK.toNanos());
+        }
+    }
+
+    /** Whether connections are still held. */
+    private synchronized boolean closeOverdue() {
+        closeIf(connection -> !connection.isInSession(), Outcome.CLOSED);
+        closeIf(connection -> System.nanoTime() - held.get(connection).untilNanos() >= 0, Outcome.TIMED_OUT);
+        return !held.isEmpty();
+    }
+
+    /** Called before the log is applied to the tree. Two threads could apply a transaction, and fire its watches, twice. */
+    void awaitFormerServer() {
+        Optional<ZooKeeperServer> former;
+        synchronized (this) {
+            former = ending.filter(_ -> !held.isEmpty());
+            ending = Optional.empty();
+        }
+        if (former.filter(server -> !ApplyThread.endsWithin(server, LONGEST)).isPresent()) {
+            closeIf(_ -> true, Outcome.TIMED_OUT);
+        }
+    }
+
+    /** The tree is replaced, and its watches are lost. */
+    void dataReplaced() {
+        closeIf(_ -> true, Outcome.DATA_REPLACED);
+    }
+
+    /** The server of a term serves now. */
+    synchronized void serves(Term term, long epoch) {
+        Serving now = new Serving(term, epoch);
+        serving = Optional.of(now);
+        // A leader in between may have moved sessions without recording it.
+        closeIf(connection -> epoch > held.get(connection).epoch() + 1, Outcome.NOT_CONFIRMED);
+        if (!held.isEmpty()) { // the moves of former terms must be applied first
+            ApplyThread.of(term.server())
+                    .orElseThrow()
+                    .commit(AppliedRequest.barrier(() ->
+                            Thread.ofPlatform().daemon().name("claim-sessions").start(() -> claim(now))));
+        }
+    }
+
+    private void claim(Serving now) {
+        Map<Long, Integer> timeouts = new HashMap<>();
+        synchronized (this) {
+            held.keySet().stream()
+                    .filter(HoldableConnection::isInSession)
+                    .forEach(connection -> timeouts.put(connection.session(), connection.sessionTimeout()));
+        }
+        try {
+            now.term().claim(timeouts, confirmed -> resume(now, confirmed));
+        } catch (IOException e) {
+            LOG.debug("cannot ask the leader about held sessions; its term ends", e);
+        }
+    }
+
+    private synchronized void resume(Serving now, Set<Long> confirmed) {
+        if (!serving.equals(Optional.of(now))) {
+            return;
+        }
+        closeOverdue();
+        closeIf(connection -> !confirmed.contains(connection.session()), Outcome.NOT_CONFIRMED);
+        for (HoldableConnection connection : held.keySet()) {
+            try {
+                connection.resume(now.term().server());
+                outcomes.inc(Outcome.RESUMED.key());
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("a request that has waited is refused", e);
+                close(connection, Outcome.CLOSED);
+            }
+        }
+        LOG.info("continues {} connections of clients that it held through the election", held.size());
+        held.clear();
+    }
+
+    private synchronized void closeIf(Predicate<HoldableConnection> cannotContinue, Outcome outcome) {
+        List<HoldableConnection> closing =
+                held.keySet().stream().filter(cannotContinue).toList();
+        for (HoldableConnection connection : closing) {
+            held.remove(connection);
+            close(connection, outcome);
+        }
+    }
+
+    private void close(HoldableConnection connection, Outcome outcome) {
+        connection.close();
+        outcomes.inc(outcome.key());
+    }
+}

@@ -1,0 +1,45 @@
+package org.apache.zookeeper.server.quorum;
+
+import io.arkeeper.member.database.NotApplied;
+import io.arkeeper.member.database.WatchedDatabase;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.apache.zookeeper.server.Request;
+
+/** A member's database that tells {@link HeldConnections} and {@link SessionMoves} what happens to its tree. */
+final class HoldingDatabase extends WatchedDatabase {
+
+    private final GuardedPeer peer;
+
+    HoldingDatabase(GuardedPeer peer, Consumer<NotApplied> failed) {
+        super(peer.getTxnFactory(), failed);
+        this.peer = peer;
+    }
+
+    /** Called before a snapshot of the leader is read, and before the log is cut. */
+    @Override
+    public void clear() {
+        peer.held().dataReplaced();
+        super.clear();
+    }
+
+    @Override
+    public long fastForwardDataBase() throws IOException {
+        peer.held().awaitFormerServer();
+        return super.fastForwardDataBase();
+    }
+
+    /** Called after each transaction, whether it came from the leader or from the log. */
+    @Override
+    public void addCommittedProposal(Request request) {
+        if (request.getHdr() != null) {
+            super.addCommittedProposal(request);
+            if (SessionMoves.movesAwayFrom(peer.getMyId(), request.getHdr())) {
+                peer.closeConnectionOf(request.getHdr().getClientId());
+            }
+        }
+        if (request instanceof AppliedRequest own) {
+            own.applied();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package org.apache.zookeeper.server.quorum;
+
+import io.arkeeper.member.Loop;
+import io.arkeeper.member.failover.Heartbeat;
+import io.arkeeper.member.failover.LeaderInput;
+import io.arkeeper.member.failover.SessionClaims;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.util.ZxidUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A follower's or an observer's side of the connection to the leader: it ends the term when the leader is silent, and
+ * asks the leader about held sessions.
+ *
+ * <p>Silence counts only under a leader that has promised to step down as soon. One of an earlier version would serve on
+ * for {@code syncTicks}, while its successor ends the sessions of its clients.
+ *
+ * <p>It is in ZooKeeper's package because the learner's connection is not public.
+ */
+final class LearnerTerm implements Term, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LearnerTerm.class);
+
+    private final GuardedPeer peer;
+    private final Learner learner;
+    private final LeaderInput input;
+    private final Duration period;
+    private final Loop beating;
+    private volatile Optional<Heartbeat> promised = Optional.empty();
+    private volatile long pingedNanos;
+    private volatile Optional<Consumer<Set<Long>>> claimant = Optional.empty();
+
+    /** Call it when the learner has connected, before it reads. */
+    LearnerTerm(GuardedPeer peer, Learner learner) throws IOException {
+        this.peer = peer;
+        this.learner = learner;
+        this.input = new LeaderInput(learner.sock);
+        this.period = peer.silenceLimit().dividedBy(Heartbeat.PER_LIMIT);
+        this.beating = new Loop("heartbeat", period, this::beat);
+        learner.leaderIs = BinaryInputArchive.getArchive(new BufferedInputStream(input));
+    }
+
+    /** The learner is synchronized, and its server runs. */
+    void serves(long newLeaderZxid) {
+        peer.held().serves(this, ZxidUtils.getEpochFromZxid(newLeaderZxid));
+        beating.start();
+    }
+
+    void pinged(QuorumPacket ping) throws IOException {
+        pingedNanos = System.nanoTime();
+        Optional<Heartbeat> heartbeat = Heartbeat.read(ping.getData());
+        if (heartbeat.isEmpty()) {
+            return;
+        }
+        promised = heartbeat;
+        Optional<Duration> leaders = heartbeat.get().stepsDownAfter();
+        if (leaders.isPresent() && peer.failover().detectSilence()) {
+            input.limitTo(Collections.max(List.of(leaders.get(), peer.silenceLimit())));
+        }
+    }
+
+    /** Answers in place of the thread that reads, while that is busy with a long packet, a name or the volume. */
+    private void beat() {
+        Duration late = period.multipliedBy(2);
+        if (promised.isPresent()
+                && System.nanoTime() - pingedNanos > late.toNanos()
+                && silence().compareTo(late) < 0) {
+            try {
+                learner.writePacket(new QuorumPacket(Leader.PING, 0, new byte[0], null), true);
+            } catch (IOException e) {
+                LOG.debug("cannot send a heartbeat; the term ends", e);
+            }
+        }
+    }
+
+    @Override
+    public ZooKeeperServer server() {
+        return learner.zk;
+    }
+
+    @Override
+    public boolean recordsMoves() {
+        return peer.holdsConnections()
+                && promised.filter(Heartbeat::recordsMoves).isPresent();
+    }
+
+    @Override
+    public Duration silence() {
+        return input.silence();
+    }
+
+    @Override
+    public void claim(Map<Long, Integer> timeouts, Consumer<Set<Long>> confirmed) throws IOException {
+        claimant = Optional.of(confirmed);
+        learner.writePacket(new QuorumPacket(Leader.REVALIDATE, -1, SessionClaims.question(timeouts), null), true);
+    }
+
+    /** Takes the packet if it is the answer to {@link #claim}. */
+    boolean takes(QuorumPacket revalidation) {
+        boolean matches = SessionClaims.matches(revalidation.getData());
+        claimant.filter(_ -> matches)
+                .ifPresent(waiting -> waiting.accept(SessionClaims.readAnswer(revalidation.getData())));
+        return matches;
+    }
+
+    @Override
+    public void close() {
+        beating.close();
+    }
+}

@@ -1,0 +1,144 @@
+package org.apache.zookeeper.server.quorum;
+
+import io.arkeeper.member.Loop;
+import io.arkeeper.member.failover.HeardFollowers;
+import io.arkeeper.member.failover.Heartbeat;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends a leader's heartbeats, and notices when it hears no majority. ZooKeeper pings twice a tick, and waits {@code
+ * syncLimit} for an answer.
+ *
+ * <p>It is in ZooKeeper's package because a follower's queue and its count of packets are not public.
+ */
+final class MajorityWatch implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MajorityWatch.class);
+
+    private final GuardedPeer peer;
+    private final Leader leader;
+    private final Consumer<String> stepDown;
+    private final Duration limit;
+    private final HeardFollowers followers;
+    private final Loop beating; // a thread of its own, because the configuration's lock can be held for long
+    private final Loop listening;
+    private volatile boolean hadMajority;
+    private long lookedNanos;
+    private int tick = -1;
+    private long tickedNanos;
+
+    /** @param stepDown is told why, again and again until this is closed */
+    MajorityWatch(GuardedPeer peer, Leader leader, Consumer<String> stepDown) {
+        this.peer = peer;
+        this.leader = leader;
+        this.stepDown = stepDown;
+        this.limit = peer.silenceLimit();
+        Duration period = limit.dividedBy(Heartbeat.PER_LIMIT);
+        this.followers = new HeardFollowers(limit, period);
+        this.beating = new Loop("heartbeat", period, this::beat);
+        this.listening = new Loop("majority-watch", period, this::listen);
+    }
+
+    void start() {
+        lookedNanos = System.nanoTime();
+        if (peer.failover().detectSilence() || peer.holdsConnections()) {
+            beating.start();
+            listening.start();
+        }
+    }
+
+    private void beat() {
+        if (isStuck()) {
+            return;
+        }
+        byte[] promise = new Heartbeat(Optional.of(limit).filter(_ -> stepsDown()), peer.holdsConnections()).bytes();
+        leader.getLearners().stream()
+                .filter(learner -> learner.packetsReceived.get() > 0) // counted from the end of its synchronization
+                .forEach(learner -> learner.queuePacket(new QuorumPacket(Leader.PING, 0, promise, null)));
+    }
+
+    /** Heartbeats must not keep followers with a leader whose own loop has stopped. */
+    private boolean isStuck() {
+        if (peer.tick.get() != tick) {
+            tick = peer.tick.get();
+            tickedNanos = System.nanoTime();
+        }
+        Duration longest = Collections.max(List.of(peer.syncTime().minus(limit), limit.multipliedBy(2)));
+        return System.nanoTime() - tickedNanos > longest.toNanos();
+    }
+
+    private boolean stepsDown() {
+        return hadMajority && peer.failover().detectSilence();
+    }
+
+    private void listen() {
+        // A follower sends its first packet before its server starts, which may take long.
+        List<LearnerHandler> serving = leader.getLearners().stream()
+                .filter(learner -> learner.packetsReceived.get() > 1)
+                .toList();
+        long now = System.nanoTime();
+        followers.look(
+                Duration.ofNanos(now - lookedNanos),
+                serving.stream()
+                        .collect(Collectors.toMap(
+                                LearnerHandler::getSid, learner -> learner.packetsReceived.get(), Long::sum)),
+                serving.stream()
+                        .filter(learner -> learner.getState() == Thread.State.BLOCKED)
+                        .map(LearnerHandler::getSid)
+                        .collect(Collectors.toSet()));
+        lookedNanos = now;
+        Set<Long> heard = followers.heard();
+        if (isMajority(heard)) {
+            hadMajority = true;
+        } else if (stepsDown()) {
+            serving.stream()
+                    .filter(learner -> !heard.contains(learner.getSid()))
+                    .forEach(MajorityWatch::resetWhenClosed);
+            stepDown.accept("it has heard no majority for %d ms, only servers %s (failover.detectSilence)"
+                    .formatted(limit.toMillis(), heard));
+        }
+    }
+
+    /** Otherwise closing TLS waits for a write that the follower does not take. */
+    private static void resetWhenClosed(LearnerHandler learner) {
+        try {
+            learner.getSocket().setSoLinger(true, 0);
+        } catch (SocketException e) {
+            LOG.debug("the connection of server {} is closed already", learner.getSid(), e);
+        }
+    }
+
+    /** With the leader; while the configuration changes, of the former and of the next one. */
+    private boolean isMajority(Set<Long> others) {
+        SyncedLearnerTracker voters = new SyncedLearnerTracker();
+        QuorumVerifier current = peer.getQuorumVerifier();
+        voters.addQuorumVerifier(current);
+        Optional.ofNullable(peer.getLastSeenQuorumVerifier())
+                .filter(next -> next.getVersion() > current.getVersion())
+                .ifPresent(voters::addQuorumVerifier);
+        voters.addAck(peer.getMyId());
+        others.forEach(voters::addAck);
+        return voters.hasAllQuorums();
+    }
+
+    /** Since how long it has heard no majority. */
+    Duration silence() {
+        return followers.silenceOf(this::isMajority);
+    }
+
+    @Override
+    public void close() {
+        beating.close();
+        listening.close();
+    }
+}

@@ -1,0 +1,103 @@
+package io.arkeeper.systemtest;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.ConnectResponse;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.ExistsRequest;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.RequestHeader;
+
+/** One connection of a session, which sends only what a test says and never connects again. */
+final class SessionSocket implements AutoCloseable {
+
+    private static final int TIMEOUT_MS = 30_000;
+
+    private final Socket socket;
+    private final DataInputStream in;
+    private final ConnectResponse session = new ConnectResponse();
+
+    /** Begins a session at {@code HOST:PORT}. */
+    SessionSocket(String server) throws IOException {
+        this(server, 0, new byte[16]);
+    }
+
+    private SessionSocket(String server, long id, byte[] password) throws IOException {
+        socket = new Socket(server.split(":")[0], Integer.parseInt(server.split(":")[1]));
+        in = new DataInputStream(socket.getInputStream());
+        write(new ConnectRequest(0, 0, TIMEOUT_MS, id, password, false));
+        session.deserialize(next(TestEnsemble.DEADLINE), "session");
+    }
+
+    /** Continues the session at another server, while this connection stays open. */
+    SessionSocket moveTo(String server) throws IOException {
+        return new SessionSocket(server, session.getSessionId(), session.getPasswd());
+    }
+
+    void ping() throws IOException {
+        write(new RequestHeader(ClientCnxn.PING_XID, OpCode.ping));
+    }
+
+    void create(int xid, String path) throws IOException {
+        write(new RequestHeader(xid, OpCode.create), new CreateRequest(path, new byte[0], Ids.OPEN_ACL_UNSAFE, 0));
+    }
+
+    void exists(int xid, String path) throws IOException {
+        write(new RequestHeader(xid, OpCode.exists), new ExistsRequest(path, true));
+    }
+
+    /** The next message as its {@code xid} and error, or "closed", or "silent" if none comes in time. */
+    String read(Duration within) throws IOException {
+        try {
+            ReplyHeader header = new ReplyHeader();
+            header.deserialize(next(within), "header");
+            return header.getXid() + " " + Code.get(header.getErr());
+        } catch (SocketTimeoutException e) {
+            return "silent";
+        } catch (EOFException | SocketException e) {
+            return "closed";
+        }
+    }
+
+    String read() throws IOException {
+        return read(TestEnsemble.DEADLINE);
+    }
+
+    private BinaryInputArchive next(Duration within) throws IOException {
+        socket.setSoTimeout(Math.toIntExact(within.toMillis()));
+        return BinaryInputArchive.getArchive(new ByteArrayInputStream(in.readNBytes(in.readInt())));
+    }
+
+    private void write(Record... parts) throws IOException {
+        ByteArrayOutputStream frame = new ByteArrayOutputStream();
+        for (Record part : parts) {
+            part.serialize(BinaryOutputArchive.getArchive(frame), "part");
+        }
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Integer.BYTES + frame.size())
+                        .putInt(frame.size())
+                        .put(frame.toByteArray())
+                        .array());
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

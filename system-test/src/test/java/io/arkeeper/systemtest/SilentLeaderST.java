@@ -1,0 +1,95 @@
+package io.arkeeper.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.arkeeper.systemtest.network.Link;
+import io.arkeeper.systemtest.network.NamespaceNetwork;
+import io.arkeeper.systemtest.network.NetworkUnavailable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Silence ends a term before {@code syncTicks} have passed, and only the silence of a leader or of its majority does. */
+final class SilentLeaderST {
+
+    private static final String FOLLOWER_LEAVES = "the leader has sent nothing for";
+    private static final String LEADER_STEPS_DOWN = "stops leading: it has heard no majority";
+    private static final Duration BEYOND_THE_LIMIT = Duration.ofMillis(3500); // and well within syncTicks
+
+    @TempDir
+    private Path root;
+
+    private static void letPass(Duration time) {
+        await().pollDelay(time).until(() -> true);
+    }
+
+    /** A leader promises to step down once it has heard its majority. */
+    private static String settledLeader(TestEnsemble ensemble) {
+        letPass(Duration.ofSeconds(1));
+        return ensemble.leader();
+    }
+
+    private static Optional<Long> epoch(TestEnsemble ensemble) {
+        return ensemble.ask(ensemble.leader()).orElseThrow().epoch();
+    }
+
+    @Test
+    void aLeaderThatIsCutOffStepsDown_andItsFollowersLeaveIt() throws Exception {
+        try (NamespaceNetwork network = NamespaceNetwork.of(3);
+                TestEnsemble ensemble = TestEnsemble.started(root, TestRelease.WITH_DEFAULT_TICKS.in(network))) {
+            String leader = settledLeader(ensemble);
+
+            network.cut(Link.split(Set.of(ensemble.names().indexOf(leader)), 3));
+
+            assertThat(ensemble.log(ensemble.leaderOtherThan(leader))).contains(FOLLOWER_LEAVES);
+            await().until(() -> ensemble.log(leader).contains(LEADER_STEPS_DOWN));
+        } catch (NetworkUnavailable e) {
+            abort(e.getMessage());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void neitherOneSilentFollowerNorAPauseOfAllMembersEndsTheTerm() {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, TestRelease.WITH_DEFAULT_TICKS)) {
+            settledLeader(ensemble);
+            Optional<Long> before = epoch(ensemble);
+
+            for (List<String> paused : List.of(List.of(ensemble.anyFollower()), ensemble.names())) {
+                paused.forEach(ensemble.pods()::pause);
+                letPass(BEYOND_THE_LIMIT);
+                paused.forEach(ensemble.pods()::resume);
+                letPass(BEYOND_THE_LIMIT);
+                assertThat(epoch(ensemble)).as("after a pause of %s", paused).isEqualTo(before);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"{failover: {detectSilence: false}}", "{syncTicks: 20, initTicks: 20}", "{tickTimeMs: 8000}"})
+    @Tag("long")
+    void withMorePatienceALeaderOutlivesAPause(String values) {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, TestRelease.WITH_DEFAULT_TICKS.with(values))) {
+            letPass(BEYOND_THE_LIMIT);
+            String leader = ensemble.leader();
+            Optional<Long> before = epoch(ensemble);
+
+            ensemble.pods().pause(leader);
+            letPass(BEYOND_THE_LIMIT);
+            ensemble.pods().resume(leader);
+            letPass(BEYOND_THE_LIMIT);
+
+            assertThat(epoch(ensemble)).isEqualTo(before);
+        }
+    }
+}

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,11 @@ final class SilentLeaderST {
 
             network.cut(Link.split(Set.of(ensemble.names().indexOf(leader)), 3));
 
-            assertThat(ensemble.log(ensemble.leaderOtherThan(leader))).contains(FOLLOWER_LEAVES);
+            String log = ensemble.log(ensemble.leaderOtherThan(leader));
+            assertThat(log).contains(FOLLOWER_LEAVES);
+            assertThat(log.substring(log.indexOf(FOLLOWER_LEAVES)))
+                    .as("no wait for a snapshot")
+                    .doesNotContain("Snapshotting");
             await().until(() -> ensemble.log(leader).contains(LEADER_STEPS_DOWN));
         } catch (NetworkUnavailable e) {
             abort(e.getMessage());
@@ -70,6 +75,30 @@ final class SilentLeaderST {
                 paused.forEach(ensemble.pods()::resume);
                 letPass(BEYOND_THE_LIMIT);
                 assertThat(epoch(ensemble)).as("after a pause of %s", paused).isEqualTo(before);
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void followersLeaveAFrozenLeaderWhileTheirWritesToItAreBlocked_withTls() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(
+                root, TestRelease.WITH_DEFAULT_TICKS.with("{tls: {enabled: true, plaintextClients: true}}"))) {
+            String leader = ensemble.awaitLeaderByProbes(ensemble.names());
+            List<String> followers =
+                    ensemble.names().stream().filter(pod -> !pod.equals(leader)).toList();
+            try (ZooKeeper client = TestEnsemble.connect(ensemble.clientsOf(followers.getFirst()))) {
+                client.exists("/", false);
+                letPass(Duration.ofSeconds(1));
+                ensemble.pods().pause(leader);
+
+                for (int i = 0; i < 20; i++) {
+                    client.setData("/missing", new byte[900_000], -1, (_, _, _, _) -> {}, this);
+                }
+
+                assertThat(ensemble.log(ensemble.awaitLeaderByProbes(followers)))
+                        .contains(FOLLOWER_LEAVES);
+                ensemble.pods().resume(leader);
             }
         }
     }

@@ -42,14 +42,25 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
 
     @Override
     public void loadData() throws IOException, InterruptedException {
-        if (peer instanceof AdoptingPeer adopting
-                && adopting.awaitsFirstLeader()
-                && getZKDatabase().isInitialized()) {
+        if (getZKDatabase().isInitialized()
+                && (awaitsFirstLeader() || (peer.hasServed() && !hasNodesOfEndedSessions()))) {
             // Clients would wait for ZooKeeper's snapshot here. The transaction log has everything.
             setZxid(getZKDatabase().getDataTreeLastProcessedZxid());
         } else {
             super.loadData();
         }
+    }
+
+    private boolean awaitsFirstLeader() {
+        return peer instanceof AdoptingPeer adopting && adopting.awaitsFirstLeader();
+    }
+
+    /** ZooKeeper deletes them without a transaction, so only its snapshot records that. */
+    private boolean hasNodesOfEndedSessions() {
+        return !getZKDatabase()
+                .getSessionWithTimeOuts()
+                .keySet()
+                .containsAll(getZKDatabase().getSessions());
     }
 
     @Override

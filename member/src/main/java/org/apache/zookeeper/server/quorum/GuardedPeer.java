@@ -84,6 +84,7 @@ public class GuardedPeer extends QuorumPeer {
     private volatile Optional<StaticConfig> staticConfig = Optional.empty();
     private volatile Failover failover = Failover.DEFAULT;
     private volatile boolean learnsWithTls;
+    private volatile boolean served;
     private volatile boolean makingLeader;
     private volatile Optional<DatabaseForClients> compared = Optional.empty();
 
@@ -349,9 +350,17 @@ public class GuardedPeer extends QuorumPeer {
     @Override
     public void setZabState(ZabState state) {
         super.setZabState(state);
-        if (state == ZabState.BROADCAST && leader instanceof GuardedLeader own) {
-            own.serves();
+        if (state == ZabState.BROADCAST) {
+            served = true;
+            if (leader instanceof GuardedLeader own) {
+                own.serves();
+            }
         }
+    }
+
+    /** Whether it has been part of a term since the process started. */
+    final boolean hasServed() {
+        return served;
     }
 
     /** Called at the end of each term, and of each attempt to begin one. */

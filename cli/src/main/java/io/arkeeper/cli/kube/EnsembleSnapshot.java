@@ -4,6 +4,7 @@ import io.arkeeper.cli.kube.PodCondition.Absent;
 import io.arkeeper.cli.kube.PodCondition.CannotStart;
 import io.arkeeper.cli.kube.PodCondition.Crashing;
 import io.arkeeper.cli.kube.PodCondition.Ending;
+import io.arkeeper.cli.kube.PodCondition.NodeDown;
 import io.arkeeper.cli.kube.PodCondition.NotServing;
 import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.PodCondition.Silent;
@@ -256,6 +257,7 @@ public record EnsembleSnapshot(
             case Silent c -> false;
             case Starting c -> false;
             case Ending c -> false;
+            case NodeDown c -> false;
             case Absent c -> false;
             case WithoutVolume c -> false; // a new pod would wait for the same volume
         };
@@ -300,6 +302,14 @@ public record EnsembleSnapshot(
         Duration skew = clockSkew();
         return Optional.of("The members' clocks are %d s apart".formatted(skew.toSeconds()))
                 .filter(sentence -> skew.compareTo(CLOCKS_AGREE) > 0);
+    }
+
+    /** What to do about a member whose node is down; without a full stop. */
+    public String nodeAdvice(String pod) {
+        return "Kubernetes does not replace a StatefulSet's pod by itself while its node is down: bring the node back, or "
+                + (servers() == 1 && !isObserver(pod)
+                        ? "shut it down and give it the taint node.kubernetes.io/out-of-service"
+                        : "run `arkeeper member replace %s %s -n %s`".formatted(pod, name, namespace));
     }
 
     /** Whether Kubernetes has seen the last change. */

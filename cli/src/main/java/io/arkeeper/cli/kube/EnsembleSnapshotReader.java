@@ -97,6 +97,8 @@ public final class EnsembleSnapshotReader {
                         .toList());
         List<EnsembleSet> sets = answer(objects).stream().map(EnsembleSet::of).toList();
         CompletableFuture<List<EventView>> events = ask(() -> events(sets, answer(pods), answer(claims)));
+        List<CompletableFuture<PodView>> placed =
+                answer(pods).stream().map(pod -> ask(() -> withNode(pod))).toList();
         Answers answers = answers(sets, answer(pods));
         return new EnsembleSnapshot(
                 context,
@@ -105,7 +107,7 @@ public final class EnsembleSnapshotReader {
                 clock.instant(),
                 sets.stream().filter(set -> !set.isOfObservers()).findFirst(),
                 sets.stream().filter(EnsembleSet::isOfObservers).findFirst(),
-                answer(pods),
+                placed.stream().map(ParallelRequests::answer).toList(),
                 answer(claims),
                 answer(events),
                 Optional.empty(),
@@ -114,6 +116,16 @@ public final class EnsembleSnapshotReader {
                 sets.isEmpty() ? Optional.empty() : missingRight(answer(pods), answers),
                 List.of(),
                 Optional.empty());
+    }
+
+    /** Reads the node of a pod that is not ready or does not end, if the user may. */
+    private PodView withNode(PodView pod) {
+        return pod.node()
+                .filter(_ -> !pod.ready() || pod.deleting())
+                .flatMap(node -> ClusterFailure.unlessForbidden(() -> cluster.get("/api/v1/nodes/" + node)))
+                .flatMap(node -> node)
+                .map(pod::on)
+                .orElse(pod);
     }
 
     /** Only events about objects with a possible problem: all events of a busy namespace are many megabytes. */
@@ -227,6 +239,7 @@ public final class EnsembleSnapshotReader {
         Map<String, CompletableFuture<Optional<MemberReport>>> asked = new LinkedHashMap<>();
         pods.stream()
                 .filter(pod -> !sets.isEmpty() && (pod.runs() || isBeingRemoved(pod, sets)))
+                .filter(pod -> pod.outage().filter(NodeOutage::isConfirmed).isEmpty()) // its kubelet opens no tunnel
                 .forEach(pod -> asked.put(
                         pod.name(), ask(() -> member(pod.name(), sets.getFirst().httpPort()))));
         Map<String, MemberReport> answers = new LinkedHashMap<>();

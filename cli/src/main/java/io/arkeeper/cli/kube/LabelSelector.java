@@ -19,7 +19,7 @@ public record LabelSelector(Tree selector) {
                 && selector.trees("matchExpressions").stream().allMatch(expression -> holds(expression, labels));
     }
 
-    private static boolean holds(Tree expression, Map<String, String> labels) {
+    static boolean holds(Tree expression, Map<String, String> labels) {
         Optional<String> value = Optional.ofNullable(labels.get(expression.requiredText("key")));
         boolean isListed = value.filter(expression.texts("values")::contains).isPresent();
         return switch (expression.requiredText("operator")) {

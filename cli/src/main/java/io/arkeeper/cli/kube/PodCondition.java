@@ -45,6 +45,14 @@ public sealed interface PodCondition {
     /** It is starting: volumes are attached, the image is pulled, the container is created. */
     record Starting(String pod, String sentence) implements PodCondition {}
 
+    /** Its node is down, or cut off. */
+    record NodeDown(String pod, String node, NodeOutage outage) implements PodCondition {
+        @Override
+        public String sentence() {
+            return outage.sentence(node);
+        }
+    }
+
     /** It is being deleted. */
     record Ending(String pod) implements PodCondition {
         @Override
@@ -117,6 +125,9 @@ public sealed interface PodCondition {
             return new Absent(name, whyAbsent(name, snapshot));
         }
         PodView pod = found.get();
+        if (pod.outage().isPresent() && snapshot.member(name).isEmpty()) {
+            return new NodeDown(name, pod.node().orElse("?"), pod.outage().get());
+        }
         if (pod.deleting()) {
             return new Ending(name);
         }

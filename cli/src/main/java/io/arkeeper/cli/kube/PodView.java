@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param waiting why the member's container does not run, or an init container or native sidecar before it
  * @param startedAt when its container was started, if it runs
  * @param last how its container ended before
+ * @param outage why its node counts as down
  */
 public record PodView(
         String name,
@@ -30,7 +31,8 @@ public record PodView(
         Optional<Waiting> waiting,
         Optional<Instant> startedAt,
         int restarts,
-        Optional<Ended> last) {
+        Optional<Ended> last,
+        Optional<NodeOutage> outage) {
 
     private static final List<String> PROGRESS = List.of("PodInitializing", "ContainerCreating");
 
@@ -73,7 +75,27 @@ public record PodView(
                         .flatMap(
                                 found -> found.tree("state").child("terminated").or(() -> found.tree("lastState")
                                         .child("terminated")))
-                        .map(PodView::ended));
+                        .map(PodView::ended),
+                NodeOutage.ofPod(pod));
+    }
+
+    /** The same pod with what its node says, which is more reliable. */
+    PodView on(Tree itsNode) {
+        return new PodView(
+                name,
+                uid,
+                node,
+                revision,
+                createdAt,
+                deleting,
+                ready,
+                held,
+                unschedulable,
+                waiting,
+                startedAt,
+                restarts,
+                last,
+                NodeOutage.ofNode(itsNode).or(() -> outage.filter(found -> !found.isConfirmed())));
     }
 
     private static Waiting waiting(Tree waiting, Tree status) {
@@ -108,7 +130,7 @@ public record PodView(
                 instant(terminated, "finishedAt"));
     }
 
-    private static Optional<Tree> condition(Tree status, String type) {
+    static Optional<Tree> condition(Tree status, String type) {
         return status.trees("conditions").stream()
                 .filter(condition -> condition.text("type").equals(Optional.of(type)))
                 .findFirst();

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** Commands for the data of one member. */
 @Command(
         name = "member",
-        description = "Check one member's data, export an earlier copy, or have the member resynced.",
+        description = "Check one member's data, export an earlier copy, or resync or replace the member.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 public final class MemberCommand implements Runnable {
@@ -28,6 +28,7 @@ public final class MemberCommand implements Runnable {
                 .with("check", MemberCheckCommand.class, () -> new MemberCheckCommand(cli))
                 .with("copies", MemberCopiesCommand.class, () -> new MemberCopiesCommand(cli))
                 .with("export", MemberExportCommand.class, () -> new MemberExportCommand(cli))
+                .with("replace", MemberReplaceCommand.class, () -> new MemberReplaceCommand(cli))
                 .with("resync", MemberResyncCommand.class, () -> new MemberResyncCommand(cli))
                 .addTo(new CommandLine(new MemberCommand()), arguments);
     }

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -46,12 +47,16 @@ final class MemberDisks {
 
     /** @param typed the name of a pod, or its ordinal */
     String pod(String typed) {
-        return client.pods().stream()
+        return pod(typed, client.pods());
+    }
+
+    static String pod(String typed, List<String> pods) {
+        return pods.stream()
                 .filter(known -> known.equals(typed) || known.endsWith("-" + typed))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.BAD_INPUT,
-                        "no member is called %s, there are %s".formatted(typed, String.join(", ", client.pods()))));
+                        "no member is called %s, there are %s".formatted(typed, String.join(", ", pods))));
     }
 
     /** The member's report about itself; empty if the pod does not answer, or another program answers. */

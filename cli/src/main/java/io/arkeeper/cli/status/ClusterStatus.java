@@ -4,7 +4,9 @@ import io.arkeeper.cli.kube.EnsembleSet;
 import io.arkeeper.cli.kube.EnsembleSnapshot;
 import io.arkeeper.cli.kube.HelmRelease;
 import io.arkeeper.cli.kube.ManualEdit;
+import io.arkeeper.cli.kube.NodeOutage;
 import io.arkeeper.cli.kube.PodCondition;
+import io.arkeeper.cli.kube.PodCondition.NodeDown;
 import io.arkeeper.cli.kube.PodCondition.NotServing;
 import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.PodView;
@@ -15,6 +17,7 @@ import io.arkeeper.core.report.DiskUsage;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -79,6 +82,10 @@ public final class ClusterStatus {
     /** What else the user should know, such as changes that started and have not finished. */
     private List<String> remarks() {
         List<String> remarks = new ArrayList<>();
+        snapshot.conditions().stream()
+                .filter(NodeDown.class::isInstance)
+                .forEach(down -> remarks.add(
+                        "%s: %s. %s.".formatted(down.pod(), down.sentence(), snapshot.nodeAdvice(down.pod()))));
         snapshot.release().flatMap(HelmRelease::trouble).ifPresent(remarks::add);
         snapshot.updating()
                 .ifPresent(pods -> remarks.add("Not yet of the newest revision: %s; Kubernetes is replacing them."
@@ -124,6 +131,8 @@ public final class ClusterStatus {
                         report.flatMap(member -> member.disk().usage()).map(DiskUsage::usedPercent))
                 .put("leaving", leaving);
         snapshot.pod(condition.pod()).ifPresent(pod -> fields.putIfKnown("node", pod.node())
+                .putIfKnown(
+                        "nodeDownSince", pod.outage().flatMap(NodeOutage::since).map(Instant::toString))
                 .put("restarts", pod.restarts())
                 .put("since", pod.since().toString())
                 .putIfKnown("lastExit", pod.last().map(last -> last.exitCode()))

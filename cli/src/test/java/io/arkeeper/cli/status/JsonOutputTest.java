@@ -35,6 +35,7 @@ final class JsonOutputTest {
                         .member(1, Views.says(2, 5, Cause.ELECTING, "looking for a leader"))
                         .pod(2, pod -> Snapshots.ended(pod, 137, "OOMKilled", 1))
                         .silent(3)
+                        .pod(3, Snapshots::onDeadNode)
                         .member(4, Views.with(Views.leads(5, 5), "backup", BackupRemarksTest.FAILING.toMap()))
                         .take())
                 .report();

@@ -41,6 +41,7 @@ public final class FakeCluster implements Cluster {
     private final FakeMembers members;
     private final List<String> done = new ArrayList<>();
     private final Set<String> asked = new ConcurrentSkipListSet<>();
+    private final Map<String, HttpGet.Answer> orders = new LinkedHashMap<>();
     private Optional<ClusterFailure> failure = Optional.empty();
     private Optional<Meanwhile> meanwhile = Optional.empty();
     private String failsAt = "";
@@ -307,6 +308,12 @@ public final class FakeCluster implements Cluster {
         return this;
     }
 
+    /** Sets a member's answer to all orders. */
+    public FakeCluster answeringOrders(String pod, HttpGet.Answer answer) {
+        orders.put(pod, answer);
+        return this;
+    }
+
     /** Makes a change after something was read this many times. */
     public FakeCluster meanwhile(String readOf, int reads, Runnable change) {
         meanwhile = Optional.of(new Meanwhile(readOf, reads, change));
@@ -386,7 +393,7 @@ public final class FakeCluster implements Cluster {
         fail(path);
         done.add("DELETE " + path.substring(path.lastIndexOf('/') + 1));
         if (path.startsWith(PODS)) {
-            replace(path);
+            replace(path.replaceFirst("\\?.*", ""));
             return true;
         }
         return objects.delete(path);
@@ -415,9 +422,9 @@ public final class FakeCluster implements Cluster {
     }
 
     @Override
-    public HttpGet.Answer tell(PodName pod, int port, String path, String body, Duration timeout) {
+    public synchronized HttpGet.Answer tell(PodName pod, int port, String path, String body, Duration timeout) {
         done.add("POST %s%s %s".formatted(pod.name(), path, body).strip());
-        return new HttpGet.Answer(202, "done");
+        return orders.getOrDefault(pod.name(), new HttpGet.Answer(202, "done"));
     }
 
     @Override

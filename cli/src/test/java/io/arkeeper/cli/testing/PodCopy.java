@@ -1,5 +1,6 @@
 package io.arkeeper.cli.testing;
 
+import io.arkeeper.cli.kube.NodeOutage;
 import io.arkeeper.cli.kube.PodView;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,6 +22,7 @@ final class PodCopy {
     Optional<Instant> startedAt;
     int restarts;
     Optional<PodView.Ended> last;
+    Optional<NodeOutage> outage;
 
     private PodCopy(PodView pod) {
         name = pod.name();
@@ -36,6 +38,7 @@ final class PodCopy {
         startedAt = pod.startedAt();
         restarts = pod.restarts();
         last = pod.last();
+        outage = pod.outage();
     }
 
     static PodView of(PodView pod, Consumer<PodCopy> change) {
@@ -54,6 +57,7 @@ final class PodCopy {
                 copy.waiting,
                 copy.startedAt,
                 copy.restarts,
-                copy.last);
+                copy.last,
+                copy.outage);
     }
 }

@@ -8,6 +8,7 @@ import io.arkeeper.cli.kube.EventView;
 import io.arkeeper.cli.kube.HelmRelease;
 import io.arkeeper.cli.kube.ManualEdit;
 import io.arkeeper.cli.kube.MissingRight;
+import io.arkeeper.cli.kube.NodeOutage;
 import io.arkeeper.cli.kube.PodView;
 import io.arkeeper.cli.kube.Quantity;
 import io.arkeeper.cli.kube.TreeDiff.Change;
@@ -132,7 +133,15 @@ public final class Snapshots {
                 Optional.empty(),
                 Optional.of(STARTED),
                 0,
+                Optional.empty(),
                 Optional.empty());
+    }
+
+    public static PodView onDeadNode(PodView pod) {
+        return PodCopy.of(pod, copy -> {
+            copy.ready = false;
+            copy.outage = Optional.of(new NodeOutage(true, Optional.of(STARTED)));
+        });
     }
 
     /** The pod that has just replaced the one at an ordinal. */

@@ -5,7 +5,9 @@ import io.arkeeper.member.admission.BlockedAddresses;
 import io.arkeeper.member.auth.Logins;
 import io.arkeeper.member.superuser.SuperuserSessions;
 import io.arkeeper.member.tls.TlsStore;
+import java.net.InetAddress;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What our classes need that ZooKeeper and Java create by name, and so without arguments. A process runs one member, so
@@ -16,24 +18,32 @@ import java.util.Optional;
  * @param superusers the sessions of administrators
  * @param blockedClients which addresses are blocked from the client ports
  * @param blockedMembers which addresses are blocked from the ports between members
+ * @param fenced which addresses belong to replaced pods
  */
 public record ProcessContext(
         Optional<TlsStore> tls,
         Logins logins,
         SuperuserSessions superusers,
         BlockedAddresses blockedClients,
-        BlockedAddresses blockedMembers) {
+        BlockedAddresses blockedMembers,
+        Predicate<InetAddress> fenced) {
 
     private static volatile Optional<ProcessContext> current = Optional.empty();
 
     /** The context of a member that starts, by which no address is blocked yet. */
-    public ProcessContext(Optional<TlsStore> tls, Logins logins, SuperuserSessions superusers, Limits limits) {
+    public ProcessContext(
+            Optional<TlsStore> tls,
+            Logins logins,
+            SuperuserSessions superusers,
+            Limits limits,
+            Predicate<InetAddress> fenced) {
         this(
                 tls,
                 logins,
                 superusers,
                 BlockedAddresses.of(limits.malformedPerSecond()),
-                BlockedAddresses.of(limits.malformedPerSecond()));
+                BlockedAddresses.of(limits.malformedPerSecond()),
+                fenced);
     }
 
     public void install() {

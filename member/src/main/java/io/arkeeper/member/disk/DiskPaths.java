@@ -14,6 +14,7 @@ import java.util.Optional;
  *   member.json, member.lock                                              the volume's owner, and that it is in use
  *   recovery.json                                                         what to do at the next start
  *   adoption.json                                                         how far it has taken over an old ensemble
+ *   replaced-pods                                                         addresses that it refuses
  *   taken-over/                                                           what an earlier server needs to return
  * </pre>
  *
@@ -112,6 +113,10 @@ public record DiskPaths(Path root, Optional<Path> txnLog) {
 
     Path adoption() {
         return root.resolve("adoption.json");
+    }
+
+    Path fence() {
+        return root.resolve("replaced-pods");
     }
 
     Path lock() {

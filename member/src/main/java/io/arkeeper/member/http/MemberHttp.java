@@ -65,6 +65,8 @@ import java.util.stream.Stream;
  *   where data could be lost. The body is empty, or the pod from which the ensemble is formed again</td></tr>
  *   <tr><td>POST /recover</td><td>202 and a restart as the only voter, after its data was copied; 409 where any member
  *   serves or the volume is not as the body says</td></tr>
+ *   <tr><td>POST /fence</td><td>202 once it refuses a pod that is being replaced, 409 if that member serves; the body
+ *   is the pod and its addresses</td></tr>
  *   <tr><td>POST /adopt/…</td><td>see {@link AdoptionRoutes}</td></tr>
  * </table>
  */
@@ -144,6 +146,7 @@ public final class MemberHttp implements AutoCloseable {
         restores = new RestoreRequests(member, stop);
         new BackupRoutes(member, restores).addTo(control);
         AdoptionRoutes.addTo(control, member);
+        control.on("POST", "/fence", body -> ordered(member.fence().add(body), () -> {}));
         Repair repair = new Repair(member);
         control.on("GET", "/disk", body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
                 .on("GET", "/copies", body -> HttpAnswer.json(JSON.std.asString(repair.copies())))

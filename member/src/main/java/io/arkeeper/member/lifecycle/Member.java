@@ -29,6 +29,7 @@ import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.connection.ProcessContext;
 import io.arkeeper.member.database.NotApplied;
 import io.arkeeper.member.disk.DiskFailures;
+import io.arkeeper.member.disk.FenceFile;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.membership.LeaderLoop;
@@ -102,6 +103,7 @@ public final class Member {
     private final RandomGenerator random;
     private final ApplyFailures applyFailures;
     private final UnreachableMembers unreachable;
+    private final PodFence fence;
     private final CurrentStatus status = new CurrentStatus();
     private final StopRequest stop = new StopRequest();
     private final AtomicBoolean leaving = new AtomicBoolean();
@@ -140,6 +142,14 @@ public final class Member {
                 new SuperuserSessions(settings.identity().toString(), System::nanoTime, random, Logging.superuser());
         this.questions =
                 new PeerQuestions(settings.identity(), settings.topology(), tls.map(Function.<PeerTls>identity()));
+        this.fence = new PodFence(
+                pod -> PodFence.judge(settings.identity(), pod, others(), id -> questions
+                        .ask(Set.of(id))
+                        .get(id)
+                        .serves()),
+                address -> others().stream()
+                        .anyMatch(id -> PodFence.resolvesTo(settings.topology().host(id), address)),
+                InstantSource.system());
         this.unreachable = new UnreachableMembers(settings, status::get, this::others, questions, pods);
         this.adoption = new AdoptionStart(settings, status, stop, topology, questions, random);
         this.seatRelease = new SeatRelease(
@@ -240,6 +250,7 @@ public final class Member {
 
     private void serve(MemberDisk own) {
         applyFailures.open(own.paths().snapshots());
+        fence.open(new FenceFile(own.paths()));
         InetSocketAddress clients = ports.clients();
         EmbeddedServer embedded = new EmbeddedServer(
                 own.paths().zooCfg(),
@@ -253,7 +264,8 @@ public final class Member {
                         tls.map(MemberTls::store),
                         auth.logins(),
                         superusers,
-                        settings.zooCfg().limits()),
+                        settings.zooCfg().limits(),
+                        fence),
                 adoption.current(),
                 applyFailures::whileRunning);
         server = Optional.of(embedded);
@@ -432,6 +444,11 @@ public final class Member {
     /** See {@link io.arkeeper.core.report.MemberReport#unreachable()}. */
     public List<String> unreachable() {
         return unreachable.addresses();
+    }
+
+    /** The replaced pods that it refuses. */
+    public PodFence fence() {
+        return fence;
     }
 
     /** How clients and members authenticate. */

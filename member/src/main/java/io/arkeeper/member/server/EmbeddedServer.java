@@ -429,6 +429,7 @@ public final class EmbeddedServer {
                     : new GuardedPeer(
                             bindAddress, () -> stopped, foreign, security, context.blockedMembers(), new Failures());
             peer.setFailover(failover);
+            peer.fence(context.fenced());
             return peer;
         }
     }

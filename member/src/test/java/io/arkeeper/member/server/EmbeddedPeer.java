@@ -85,7 +85,7 @@ final class EmbeddedPeer extends QuorumPeerMain {
     /**
      * ZooKeeper keeps db.autocreate as a property of the process, and a member that ran in it before has left it false.
      */
-    private void start() throws Exception {
+    void start() throws Exception {
         Files.createDirectories(data);
         Files.writeString(data.resolve("myid"), "" + id);
         Path zooCfg = Files.writeString(
@@ -96,7 +96,8 @@ final class EmbeddedPeer extends QuorumPeerMain {
                         Optional.empty(),
                         Logins.NONE,
                         new SuperuserSessions("test", System::nanoTime, new SecureRandom(), sentence -> {}),
-                        Limits.DEFAULT)
+                        Limits.DEFAULT,
+                        _ -> false)
                 .install();
         EmbeddedConfig config = new EmbeddedConfig(new InetSocketAddress(address(id), 2181), Metrics.ofProcess());
         config.parse(zooCfg.toString());

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ final class DeadNodeIT {
         cluster = FaultsIT.requireNodes();
     }
 
-    /** The node stays ready, and the second pod is the new leader's, so the first mark outlives its leader. */
+    /** The node returns before Kubernetes notices anything. */
     @Test
     void anUnreachableMemberLeavesTheService_andReturnsByItself() {
         try (Namespace namespace = cluster.namespace("mark")) {
@@ -55,6 +56,86 @@ final class DeadNodeIT {
             }
             assertThat(namespace.pods(RELEASE)).isEqualTo(before);
         }
+    }
+
+    /** The voter's volumes are local to the node. The observer's is one that all nodes share, so its old pod locks it. */
+    @Test
+    void replacedMembersServeOnOtherNodes_andTheirOldPodsAreRefused() {
+        try (Namespace namespace = cluster.namespace("replace")) {
+            namespace.install(RELEASE, SMALL, "antiAffinity: soft", "observers: 1", "txnLog: {storage: 300Mi}");
+            Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);
+            String observer = SET + "-observer-0";
+            String node = node(namespace, observer);
+            Map<Boolean, List<String>> voters = namespace.pods(RELEASE).keySet().stream()
+                    .collect(Collectors.partitioningBy(
+                            pod -> node(namespace, pod).equals(node)));
+            assertThat(voters.get(true)).as("voters on the observer's node").hasSize(1);
+            String voter = voters.get(true).getFirst();
+            String address = namespace.field("pod/" + voter, ".status.podIP");
+            String volume = volume(namespace, voter);
+            cluster.kubectl("patch", "pv", volume, "-p", """
+                {"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions":
+                  [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["%s"]}]}]}}}}
+                """.formatted(node));
+            assertThat(arkeeper.run("member", "replace", "--yes", voter).exitCode())
+                    .isEqualTo(6);
+
+            try (Writer writer = Writer.start(
+                    namespace, RELEASE, node(namespace, voters.get(false).getFirst()))) {
+                FaultsIT.power("DOWN", node);
+                try {
+                    until(() -> !served(namespace).contains(voter));
+                    assertThat(arkeeper.run("doctor").output())
+                            .contains("its node %s is not ready since".formatted(node), "member replace " + voter);
+                    assertThat(arkeeper.run("member", "replace", "--yes", "--timeout=0", voter)
+                                    .exitCode())
+                            .isEqualTo(10);
+                    assertThat(arkeeper.run("member", "replace", "--yes", voter).output())
+                            .contains("continuing", voter + " votes again");
+                    assertThat(arkeeper.run("member", "replace", "--yes", observer)
+                                    .output())
+                            .contains(observer + " serves again");
+                } finally {
+                    FaultsIT.power("UP", node);
+                }
+                until(() -> FaultsIT.isNodeReady(cluster, node));
+                String logs = voters.get(false).stream()
+                        .map(pod -> namespace.kubectl("logs", pod))
+                        .collect(Collectors.joining());
+                assertThat(logs.lines().filter(line -> line.contains("a pod that was replaced")))
+                        .anyMatch(line -> line.contains(address + ":"));
+                assertThat(volume(namespace, voter)).isNotEqualTo(volume);
+                assertThat(arkeeper.run("status").output()).contains("3 of 3 voters serve", "The only observer serves");
+                writer.assertNothingLost("a replaced member", voter);
+            }
+        }
+    }
+
+    /** With three nodes and the default anti-affinity, only the node's return helps. */
+    @Test
+    void withoutASpareNodeNothingIsDeleted_andTheMarkedPodReturnsWithItsNode() {
+        try (Namespace namespace = cluster.namespace("spare")) {
+            namespace.install(RELEASE, SMALL, MARK);
+            Map<String, String> before = namespace.pods(RELEASE);
+            String node = node(namespace, SET + "-1");
+            FaultsIT.power("DOWN", node);
+            try {
+                until(() -> !FaultsIT.isNodeReady(cluster, node));
+                Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);
+                assertThat(arkeeper.run("status").output()).contains("its node %s is not ready since".formatted(node));
+                Program.Ended refused = arkeeper.run("member", "replace", "--yes", "1");
+                assertThat(refused.output()).contains("no other node can run", "anti-affinity");
+                assertThat(refused.exitCode()).isEqualTo(16);
+            } finally {
+                FaultsIT.power("UP", node);
+            }
+            until(() -> served(namespace).size() == 3);
+            assertThat(namespace.pods(RELEASE)).isEqualTo(before);
+        }
+    }
+
+    private static String volume(Namespace namespace, String pod) {
+        return namespace.field("pvc/datadir-" + pod, ".spec.volumeName");
     }
 
     /** The pods that get new connections of the client Service. */

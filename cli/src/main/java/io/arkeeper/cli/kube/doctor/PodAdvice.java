@@ -7,6 +7,7 @@ import io.arkeeper.cli.kube.PodCondition.Absent;
 import io.arkeeper.cli.kube.PodCondition.CannotStart;
 import io.arkeeper.cli.kube.PodCondition.Crashing;
 import io.arkeeper.cli.kube.PodCondition.Ending;
+import io.arkeeper.cli.kube.PodCondition.NodeDown;
 import io.arkeeper.cli.kube.PodCondition.NotServing;
 import io.arkeeper.cli.kube.PodCondition.Serves;
 import io.arkeeper.cli.kube.PodCondition.Silent;
@@ -38,6 +39,7 @@ final class PodAdvice {
     Optional<String> about(PodCondition condition) {
         return switch (condition) {
             case Serves serves -> Optional.empty();
+            case NodeDown down -> Optional.of(snapshot.nodeAdvice(down.pod()));
             case Ending ending ->
                 takesLong(ending)
                         ? Optional.of(

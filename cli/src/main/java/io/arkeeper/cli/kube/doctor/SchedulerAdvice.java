@@ -22,7 +22,7 @@ enum SchedulerAdvice {
     VOLUME(
             // the first wording is of Kubernetes before 1.35
             "volume node affinity conflict|PersistentVolume's node affinity",
-            "its volume belongs to a node or zone that cannot run it: bring that node back"),
+            "its volume belongs to a node or zone that cannot run it: bring that node back, or run `arkeeper member replace` with this pod"),
     ZONES(
             "topology spread constraints",
             "the zones would be unequal: add or uncordon a node in the zone with the fewest members, or set zoneSpread=soft"),

@@ -141,7 +141,7 @@ public final class FactsReader {
                 && metadata.text("name").orElse("").matches(needs.statefulSet() + "(-observer)?-[0-9]+");
     }
 
-    private static Node node(Tree node, Optional<List<Tree>> pods) {
+    static Node node(Tree node, Optional<List<Tree>> pods) {
         Tree metadata = node.tree("metadata");
         Tree status = node.tree("status");
         String name = metadata.requiredText("name");

@@ -31,20 +31,24 @@ record UsableNodes(Requirements needs, Optional<List<Node>> all, Set<String> hos
         if (hosts.contains(node.name())) {
             return Optional.empty();
         }
+        return unusable(node, needs.nodeSelector(), needs.tolerations());
+    }
+
+    static Optional<String> unusable(Node node, Map<String, String> nodeSelector, List<Tree> tolerations) {
         if (!node.ready()) {
             return Optional.of("is not ready");
         }
         if (node.cordoned()) {
             return Optional.of("is cordoned");
         }
-        for (Map.Entry<String, String> label : needs.nodeSelector().entrySet()) {
+        for (Map.Entry<String, String> label : nodeSelector.entrySet()) {
             if (!label.getValue().equals(node.labels().get(label.getKey()))) {
                 return Optional.of("has no label %s=%s".formatted(label.getKey(), label.getValue()));
             }
         }
         return node.taints().stream()
                 .filter(taint -> !taint.text("effect").equals(Optional.of("PreferNoSchedule")))
-                .filter(taint -> needs.tolerations().stream().noneMatch(toleration -> tolerates(toleration, taint)))
+                .filter(taint -> tolerations.stream().noneMatch(toleration -> tolerates(toleration, taint)))
                 .map(taint -> "has the taint " + taint.text("key").orElse("?"))
                 .findFirst();
     }

@@ -47,7 +47,9 @@ final class ElectionPort extends QuorumCnxManager {
     /** In a thread of its own, which may wait. */
     @Override
     public void initiateConnection(MultipleAddresses address, Long sid) {
-        peer.connecting(sid, () -> super.initiateConnection(address, sid));
+        if (!peer.isFenced(address.getOne())) {
+            peer.connecting(sid, () -> super.initiateConnection(address, sid));
+        }
     }
 
     /** In the thread that accepts connections, which must never wait. */

@@ -9,6 +9,7 @@ import io.arkeeper.member.admission.FirstMessageParser;
 import io.arkeeper.member.admission.ForeignEnsembles;
 import io.arkeeper.member.admission.LeaderAddress;
 import io.arkeeper.member.admission.LostQuorumDetector;
+import io.arkeeper.member.admission.MalformedMessage;
 import io.arkeeper.member.admission.Notifications.Vote;
 import io.arkeeper.member.admission.PlaintextCheck;
 import io.arkeeper.member.admission.QuorumSecurity;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -75,6 +77,7 @@ public class GuardedPeer extends QuorumPeer {
     private final QuorumSecurity security;
     private final PlaintextCheck plaintext;
     private final BlockedAddresses blocked;
+    private volatile Predicate<InetAddress> fenced = _ -> false;
     private final ServerFailures failures;
     private final ApplyThread applyThread;
     private final LostQuorumDetector lostQuorum = new LostQuorumDetector();
@@ -211,13 +214,29 @@ public class GuardedPeer extends QuorumPeer {
         plaintext.shut();
     }
 
+    /** Refuses the addresses of replaced pods on the ports between members, and does not call their election port. */
+    public void fence(Predicate<InetAddress> addresses) {
+        fenced = addresses;
+    }
+
+    final boolean isFenced(InetSocketAddress address) {
+        return !address.isUnresolved() && fenced.test(address.getAddress());
+    }
+
+    private void check(Socket socket) throws MalformedMessage {
+        if (fenced.test(socket.getInetAddress())) {
+            throw new MalformedMessage("the caller", "a pod that was replaced", "a member");
+        }
+        plaintext.pass(socket);
+    }
+
     /** The filter of a port between members. */
     final ConnectionFilter filter(String port, FirstMessageParser parser) {
         CounterSet refused = refused();
         return new ConnectionFilter(
                 port,
                 parser,
-                plaintext,
+                this::check,
                 blocked,
                 MOST_WAITING,
                 TIME_TO_IDENTIFY,

@@ -38,13 +38,11 @@ final class DeadNodeTest {
     @BeforeEach
     void killTheNode() {
         IntStream.range(0, 3).forEach(number -> node(number, number == 1 ? "Unknown" : "True"));
-        for (int ordinal : List.of(0, 2)) {
-            cluster.edited(
-                    HERE + "pods/myzk-zookeeper-" + ordinal,
-                    "metadata",
-                    "labels",
-                    Map.of("app", "zookeeper", "controller-revision-hash", "rev-1"));
-        }
+        IntStream.range(0, 3)
+                .forEach(number -> cluster.put(
+                        "/api/v1/pods/" + number,
+                        "{metadata: {name: myzk-zookeeper-%1$d, namespace: prod}, spec: {nodeName: node%1$d}}"
+                                .formatted(number)));
         set("");
         pod("node1", DEAD);
         volume("datadir", "");

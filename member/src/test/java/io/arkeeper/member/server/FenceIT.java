@@ -38,7 +38,11 @@ final class FenceIT {
                                     .filter(line -> line.contains("a pod that was replaced"))
                                     .count()
                             >= 3);
-            assertThat(List.of(member, old)).allMatch(server -> server.peer().getPeerState() == ServerState.LOOKING);
+            // longer than the pause between the member's own calls
+            await().during(Duration.ofMillis(2500))
+                    .atMost(Duration.ofSeconds(5))
+                    .untilAsserted(() -> assertThat(List.of(member, old))
+                            .allMatch(server -> server.peer().getPeerState() == ServerState.LOOKING));
 
             ((GuardedPeer) member.peer()).fence(_ -> false);
             await().atMost(Duration.ofSeconds(60)).until(() -> member.serves() && old.serves());

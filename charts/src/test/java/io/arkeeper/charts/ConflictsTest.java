@@ -34,7 +34,7 @@ class ConflictsTest {
                     service: {loadBalancerClass: a/b}                 | service.loadBalancerClass is set with service.type ClusterIP, expected LoadBalancer; set that type or remove it
                     service: {nodePort: 30000}                        | service.nodePort is set with service.type ClusterIP, expected NodePort or LoadBalancer; set one of these types or remove it
                     externalAccess: {externalTrafficPolicy: Local}    | externalAccess.externalTrafficPolicy is set with externalAccess.type empty, expected NodePort or LoadBalancer; set one of these types or remove it
-                    rbac: {create: false, markUnreachable: true} | rbac.markUnreachable is true and rbac.create is false, but members need a token
+                    rbac: {create: false, markUnreachable: true} | rbac.markUnreachable is true and rbac.create is false, but members need a token to mark pods; set rbac.create to true or rbac.markUnreachable to false
                     rbac: {create: false, events: true} | rbac.events is true and rbac.create is false, but members need a token to create Events; set rbac.create to true or rbac.events to false
                     externalAccess: {type: NodePort, nodePorts: [30000, 30001]} | externalAccess.nodePorts has 2 of 3 ports, expected one for each server; add the others or leave it empty
                     {service: {type: NodePort, nodePort: 30001}, externalAccess: {type: NodePort, nodePorts: [30000, 30001, 30002]}} | externalAccess.nodePorts[1] is 30001, the same as service.nodePort; change one of them

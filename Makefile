@@ -4,10 +4,10 @@ SHELL := /bin/bash
 # the JDK is found the way ./arkeeper finds it, because `java` may be an older one
 MVN := source scripts/jdk && find_jdk && mvn -B -ntp
 # GOGC: Helm renders faster with fewer garbage collections
-verify = export GOGC=400; $(MVN) verify '-Dgroups=$(1)' $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
+verify = export GOGC=400; $(MVN) verify -Dchecks.skip=true '-Dgroups=$(1)' $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-long test-zookeeper format generate test-arm64 test-cluster bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-adopt bench-backup bench-tls bench-bundle soak clean
+.PHONY: help build check test test-quick test-long test-zookeeper format generate test-arm64 test-cluster bench bench-cluster bench-handover bench-load bench-tuning bench-join bench-adopt bench-backup bench-tls bench-bundle soak clean
 
 help: ## Show this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9-]+):.*## (.*)/  make \1\t\2/' | expand -t 23
@@ -15,8 +15,17 @@ help: ## Show this list
 build: ## Compile and package all modules, without tests
 	@$(MVN) -q -T2 -DskipTests package
 
+# nice: beside tests it takes only the processor time that they leave. flock: one at a time writes target/error-prone.
+check: ## Check the formatting, and compile with Error Prone
+	@mkdir -p .arkeeper-build && source scripts/jdk && find_jdk && nice -n 19 $$(command -v flock >/dev/null && \
+	    echo flock .arkeeper-build/check.lock) mvn -B -ntp -q -Perror-prone -Dmdep.skip=true test-compile spotless:check
+
+test: build ## Run `check` and `test-quick` at the same time
+	@$(MAKE) --no-print-directory -j2 -o build check test-quick || \
+	    { echo "error: 'make check' or 'make test-quick' failed, see above" >&2; exit 1; }
+
 # Tests of one module start the programs of another, so all are built first.
-test: build ## Check formatting and run the tests for every commit, as root side by side; prints the slowest
+test-quick: build ## Run the tests for every commit, as root side by side; prints the slowest
 	@$(call verify,!long)
 
 test-long: build test-zookeeper ## Run the tests that are too slow for every commit

@@ -21,6 +21,7 @@ import org.opentest4j.TestAbortedException;
  *   <li>{@code ARKEEPER_TEST_IMAGE}: the image, on the nodes or in a registry; by default the chart's
  *   <li>{@code ARKEEPER_TEST_HELM}: the Helm to use; by default the one of the chart's tests, or on the PATH
  *   <li>{@code ARKEEPER_TEST_PREFIX}: how the names of the tests' namespaces begin, {@code arkeeper-test} otherwise
+ *   <li>{@code ARKEEPER_TEST_REQUIRED}: a test fails instead of being skipped
  * </ul>
  */
 record Cluster(String helm) {
@@ -53,6 +54,9 @@ record Cluster(String helm) {
     }
 
     static TestAbortedException skip(String reason) {
+        if (variable("ARKEEPER_TEST_REQUIRED").isPresent()) {
+            throw new AssertionError("ARKEEPER_TEST_REQUIRED is set, but the test cannot run: " + reason);
+        }
         String message = "SKIPPED: the chart was not tried on a real cluster: " + reason;
         System.err.println("\n*** " + message + " ***\n");
         return new TestAbortedException(message);

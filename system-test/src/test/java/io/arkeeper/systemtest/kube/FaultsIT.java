@@ -32,6 +32,7 @@ final class FaultsIT {
     private static final String RELEASE = "faults";
 
     private static final Duration DEADLINE = Duration.ofMinutes(8);
+    private static final Duration FAILOVER = Duration.ofMinutes(2);
     private static final Duration AT_ONCE = Duration.ofSeconds(3); // including kubectl's own time
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Pattern CONFIG_VERSION = Pattern.compile("\"configVersion\":\"(0x[0-9a-f]+)\"");
@@ -99,6 +100,36 @@ final class FaultsIT {
                 }
                 awaitMembers(namespace);
                 writer.assertNothingLost("a node without power");
+            }
+        }
+    }
+
+    /** The node returns before Kubernetes notices, which keeps this test short enough for CI. */
+    @Test
+    void theLeadersNodeWithoutPower_writesGoOnWithAnotherLeader_andNoneIsLost() {
+        try (Namespace namespace = cluster.namespace("failover")) {
+            namespace.install(RELEASE, SMALL);
+            String leader = leader(namespace);
+            String node = node(namespace, leader);
+            List<String> others = others(namespace, leader);
+            try (Writer writer = Writer.start(namespace, RELEASE, node(namespace, others.getFirst()))) {
+                writer.awaitProgress(FAILOVER);
+                power("DOWN", node);
+                try {
+                    await("another leader").atMost(FAILOVER).pollInterval(POLL).until(() -> leads(namespace, others)
+                            .isPresent());
+                    writer.awaitProgress(FAILOVER);
+                } finally {
+                    power("UP", node);
+                }
+                await("the old leader follows")
+                        .atMost(FAILOVER)
+                        .pollInterval(POLL)
+                        .ignoreExceptionsInstanceOf(AssertionError.class)
+                        .untilAsserted(
+                                () -> assertThat(namespace.kubectl("exec", leader, "--", "zkServer.sh", "status"))
+                                        .contains("Mode: follower"));
+                writer.assertNothingLost("the leader's node without power");
             }
         }
     }

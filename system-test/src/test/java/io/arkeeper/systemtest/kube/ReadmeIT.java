@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The README's commands for a cluster, line by line as they are written there, with the chart's defaults and a yes to each
  * question; then the removal, which the README leaves out because it is pasted as a whole.
+ *
+ * <ul>
+ *   <li>{@code ARKEEPER_TEST_COMMAND}: the arkeeper to use; by default that of the checkout
+ *   <li>{@code ARKEEPER_TEST_VALUES}: the file that {@code bundle push} wrote; without it the nodes have the image
+ * </ul>
  */
 final class ReadmeIT {
 
@@ -36,7 +42,10 @@ final class ReadmeIT {
                 .flatMap(block -> block.group(1).lines())
                 .toList();
         assertThat(commands).hasSizeGreaterThan(6).noneMatch(command -> command.contains("uninstall"));
-        Files.writeString(directory.resolve("arkeeper-values.yaml"), "{}\n"); // the nodes have the image already
+        Optional<Path> pushed = Cluster.variable("ARKEEPER_TEST_VALUES").map(Path::of);
+        Files.writeString(
+                directory.resolve("arkeeper-values.yaml"),
+                pushed.isPresent() ? Files.readString(pushed.get()) : "{}\n");
         try (Namespace namespace = cluster.namespace("readme")) {
             commands.forEach(command -> run(command, namespace));
             run("arkeeper uninstall -n zk", namespace);
@@ -53,10 +62,10 @@ final class ReadmeIT {
                         "env",
                         "-C",
                         directory.toString(),
-                        "PATH=%s:%s".formatted(CHECKOUT, System.getenv("PATH")),
+                        "ARKEEPER=" + Cluster.variable("ARKEEPER_TEST_COMMAND").orElse(CHECKOUT + "/arkeeper"),
                         "bash",
                         "-c",
-                        command.replace("-n zk", "-n " + namespace.name())),
+                        "arkeeper() { \"$ARKEEPER\" \"$@\"; }; " + command.replace("-n zk", "-n " + namespace.name())),
                 "y\n");
         System.out.printf("$ %s%n%s(exit code %d)%n", command, ended.output(), ended.exitCode());
         assertThat(ended.exitCode()).as(command + "\n" + ended.output()).isZero();

@@ -2,6 +2,7 @@ package io.arkeeper.systemtest.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.BufferedReader;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -79,6 +81,16 @@ final class Writer implements AutoCloseable {
                         servers)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
+    }
+
+    /** Waits until more writes are acknowledged than the one that may be under way now. */
+    void awaitProgress(Duration deadline) {
+        int before = acknowledged();
+        await("further writes").atMost(deadline).until(this::acknowledged, now -> now > before + 10);
+    }
+
+    private int acknowledged() {
+        return (Integer) ask("write-progress").get("acknowledged");
     }
 
     /** Stops writing, and looks for every acknowledged znode. */

@@ -461,6 +461,11 @@ headlessService:
   # -- More annotations for the headless Service.
   annotations: {}
 
+peersService:
+  # -- Whether there is a Service through which starting members find each other's addresses. Without it, as for a quota
+  # on Services, they wait until DNS caches have expired, often for 30 s.
+  enabled: true
+
 externalAccess:
   # -- Type of an additional Service for each voting member, for clients outside the cluster: NodePort or LoadBalancer. The
   # Services are RELEASE-zookeeper-external-0 and so on. Empty: none.
@@ -494,9 +499,9 @@ serviceAccount:
   annotations: {}
 
 rbac:
-  # -- Whether members may read the release's StatefulSets, and nothing else, to know how many members are wanted. Only then
-  # is a token mounted. Without it, members read the number from the ConfigMap, up to a minute late, and do not notice
-  # kubectl scale.
+  # -- Whether members may read the release's StatefulSets, to know how many members are wanted, and the Service of
+  # `peersService`. Only then is a token mounted. Without it, members read the number from the ConfigMap, up to a minute
+  # late, and do not notice kubectl scale.
   create: true
   # -- Whether members may also create Events in their namespace. The leader then reports there, as in its log, each member
   # that gets or gives up a vote. A change restarts the members one at a time.
@@ -604,6 +609,8 @@ merge:
   clientService: {}
   # -- For the headless Service.
   headlessService: {}
+  # -- For the Service through which members find each other.
+  peersService: {}
   # -- For the Service of each member, see `externalAccess`.
   externalService: {}
   # -- For the voters' PodDisruptionBudget.

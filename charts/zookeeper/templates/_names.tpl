@@ -43,6 +43,15 @@ Usage: serviceName: {{ include "zookeeper.headlessName" . }}
 {{- end -}}
 
 {{/*
+Name of the Service through which members find each other's addresses. Members derive it from their StatefulSet's name.
+Usage: name: {{ include "zookeeper.peersName" . }}
+  release myzk→myzk-zookeeper-peers
+*/}}
+{{- define "zookeeper.peersName" -}}
+{{- include "arkeeper.fullname" . }}-peers
+{{- end -}}
+
+{{/*
 Name of the service account that the pods run as; empty for the namespace's default.
 Usage: serviceAccountName: {{ include "arkeeper.serviceAccountName" . }}
   nothing set→myzk-zookeeper, name=a→a, create=false→empty, {create: false, name: a}→a

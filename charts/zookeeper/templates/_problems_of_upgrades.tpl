@@ -132,6 +132,9 @@ A Service keeps its cluster IP, or None, as long as it exists. A Service of the 
 {{- $services := list
       (include "zookeeper.merged" (list . "clientService" (include "zookeeper.clientService" .)) | fromYaml)
       (include "zookeeper.merged" (list . "headlessService" (include "zookeeper.headlessService" .)) | fromYaml) -}}
+{{- if .Values.peersService.enabled -}}
+{{- $services = append $services (include "zookeeper.merged" (list . "peersService" (include "zookeeper.peersService" .)) | fromYaml) -}}
+{{- end -}}
 {{- if .Values.externalAccess.type -}}
 {{- range $ordinal := until (int .Values.servers) -}}
 {{- $services = append $services (include "zookeeper.merged" (list $ "externalService" (include "zookeeper.externalService" (dict "root" $ "ordinal" $ordinal))) | fromYaml) -}}

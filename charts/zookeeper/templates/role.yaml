@@ -18,6 +18,17 @@ rules:
       - {{ printf "%s-observer" (include "arkeeper.fullname" .) | quote }}
     verbs:
       - get
+  {{- if .Values.peersService.enabled }}
+  {{- /* After a reinstall, DNS caches may have this Service's former cluster IP. */}}
+  - apiGroups:
+      - ""
+    resources:
+      - services
+    resourceNames:
+      - {{ include "zookeeper.peersName" . | quote }}
+    verbs:
+      - get
+  {{- end }}
   {{- if .Values.rbac.events }}
   - apiGroups:
       - ""

@@ -21,3 +21,11 @@ rules:
       - "myzk-zookeeper-observer"
     verbs:
       - get
+  - apiGroups:
+      - ""
+    resources:
+      - services
+    resourceNames:
+      - myzk-zookeeper-peers
+    verbs:
+      - get

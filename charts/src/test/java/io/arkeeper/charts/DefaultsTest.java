@@ -31,6 +31,7 @@ class DefaultsTest {
                         "StatefulSet/myzk-zookeeper",
                         "Service/myzk-zookeeper",
                         "Service/myzk-zookeeper-headless",
+                        "Service/myzk-zookeeper-peers",
                         "PodDisruptionBudget/myzk-zookeeper",
                         "ConfigMap/myzk-zookeeper",
                         "ServiceAccount/myzk-zookeeper",

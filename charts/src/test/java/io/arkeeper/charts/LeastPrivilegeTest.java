@@ -127,6 +127,9 @@ class LeastPrivilegeTest {
                             .map(JsonElement::getAsString)
                             .hasSize(8)
                             .contains("myzk-zookeeper-6", "myzk-zookeeper-observer-0");
+                } else if (its.getAsJsonArray("resources").toString().equals("[\"services\"]")) {
+                    assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"get\"]");
+                    assertThat(its.getAsJsonArray("resourceNames").toString()).isEqualTo("[\"myzk-zookeeper-peers\"]");
                 } else {
                     assertThat(its.getAsJsonArray("resources").toString()).isEqualTo("[\"statefulsets\"]");
                     assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"get\"]");

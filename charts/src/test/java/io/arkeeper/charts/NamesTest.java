@@ -34,6 +34,7 @@ class NamesTest {
                         "StatefulSet/" + name,
                         "Service/" + name,
                         "Service/" + name + "-headless",
+                        "Service/" + name + "-peers",
                         "PodDisruptionBudget/" + name,
                         "ConfigMap/" + name,
                         "ServiceAccount/" + name,

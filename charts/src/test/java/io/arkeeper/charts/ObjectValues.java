@@ -55,15 +55,20 @@ final class ObjectValues {
                         removed("rolebinding.yaml"),
                         TOKEN),
                 example(
+                        "peersService.enabled",
+                        "peersService: {enabled: false}",
+                        removed("service-peers.yaml"),
+                        "Role/myzk-zookeeper rules[1]: {\"apiGroups\":[\"\"],\"resourceNames\":[\"myzk-zookeeper-peers\"],\"resources\":[\"services\"],\"verbs\":[\"get\"]} -> absent"),
+                example(
                         "rbac.events",
                         "rbac: {events: true}",
                         configuredToo("events=true"),
-                        "Role/myzk-zookeeper rules[1]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"events\"],\"verbs\":[\"create\"]}"),
+                        "Role/myzk-zookeeper rules[2]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"events\"],\"verbs\":[\"create\"]}"),
                 example(
                         "rbac.markUnreachable",
                         "rbac: {markUnreachable: true}",
                         configuredToo("markUnreachable=true"),
-                        "Role/myzk-zookeeper rules[1]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"pods/status\"],\"resourceNames\":["
+                        "Role/myzk-zookeeper rules[2]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"pods/status\"],\"resourceNames\":["
                                 + IntStream.range(0, 7)
                                         .mapToObj("\"myzk-zookeeper-%d\""::formatted)
                                         .collect(Collectors.joining(","))
@@ -183,6 +188,10 @@ final class ObjectValues {
                         "merge.headlessService",
                         "merge: {headlessService: {metadata: {labels: {app: null}}}}",
                         HEADLESS_SERVICE + "metadata.labels.app: zookeeper -> absent"),
+                example(
+                        "merge.peersService",
+                        "merge: {peersService: {metadata: {labels: {team: search}}}}",
+                        "Service/myzk-zookeeper-peers metadata.labels.team: absent -> search"),
                 example(
                                 "merge.externalService",
                                 "{servers: 1, externalAccess: {type: NodePort}, merge: {externalService: {spec: {ports: []}}}}",

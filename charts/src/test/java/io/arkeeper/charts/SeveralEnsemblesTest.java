@@ -64,7 +64,7 @@ class SeveralEnsemblesTest {
     private static List<JsonObject> selectors(Manifest manifest, String ensemble) {
         List<JsonObject> selectors = new ArrayList<>();
         manifest.objects().forEach((key, object) -> {
-            if (key.matches(".*/" + ensemble + "(-headless|-observer|-external-[0-9])?")) {
+            if (key.matches(".*/" + ensemble + "(-headless|-peers|-observer|-external-[0-9])?")) {
                 JsonObject spec = key.startsWith("StatefulSet/")
                         ? object.getAsJsonObject("spec").getAsJsonObject("template")
                         : object.getAsJsonObject("spec");
@@ -137,7 +137,8 @@ class SeveralEnsemblesTest {
                                 .entrySet()
                                 .containsAll(selector.entrySet()))
                         .map(object -> object.getKey()))
-                .containsExactlyInAnyOrder("Service/search-zk", "Service/search-zk-headless");
+                .containsExactlyInAnyOrder(
+                        "Service/search-zk", "Service/search-zk-headless", "Service/search-zk-peers");
     }
 
     /** If rendered manifests are applied without Helm, old pods still run when the selectors change. */

@@ -57,6 +57,16 @@ public record Topology(
         return "%s.%s.%s.svc.%s".formatted(pod, service, namespace, clusterDomain);
     }
 
+    /** The Service with a cluster IP that leads to all members, ready or not. */
+    public String peersService() {
+        return statefulSet + "-peers";
+    }
+
+    /** The DNS name of {@link #peersService()}. */
+    public String peersHost() {
+        return "%s.%s.svc.%s".formatted(peersService(), namespace, clusterDomain);
+    }
+
     /**
      * Whether a configuration names members of this ensemble: pods of its name in its namespace. The names of the
      * Service and of the cluster's domain may have changed since.

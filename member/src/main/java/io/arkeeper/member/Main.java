@@ -10,6 +10,7 @@ import io.arkeeper.member.http.MemberHttp;
 import io.arkeeper.member.kubernetes.ApiServer;
 import io.arkeeper.member.kubernetes.EventSender;
 import io.arkeeper.member.kubernetes.PodStatusClient;
+import io.arkeeper.member.kubernetes.ServiceReader;
 import io.arkeeper.member.kubernetes.StatefulSetReader;
 import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.log.LogFormat;
@@ -49,7 +50,7 @@ public final class Main {
             System.exit(program(List.of(arguments)).number());
         }
         AddressResolver.takeOverTheHostsFile();
-        Security.setProperty("networkaddress.cache.ttl", "1"); // seconds; pods change their address
+        Security.setProperty("networkaddress.cache.ttl", "0"); // AddressResolver has the cache
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         System.getProperties()
                 .putIfAbsent(AUTHORITIES, "NONE"); // those of the Internet: reading them takes a tenth of a second
@@ -111,6 +112,8 @@ public final class Main {
         try (MemberHttp http = new MemberHttp(
                 member, metrics, () -> exitCleanly(settings.grace().whole()), startedAt)) {
             http.start();
+            member.locatePeers(
+                    new ServiceReader(api, namespace, settings.topology().peersService()));
             ServiceUtils.setSystemExitProcedure(zooKeeperCode -> zooKeeperExits(member, zooKeeperCode));
             Runtime.getRuntime().addShutdownHook(stopper);
             runOrStay(member);

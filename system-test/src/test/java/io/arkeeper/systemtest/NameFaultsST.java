@@ -7,6 +7,7 @@ import io.arkeeper.core.report.MemberReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,7 +98,7 @@ final class NameFaultsST {
     }
 
     @Test
-    void withoutNamesWhileRunningWritesGoOnAndARestartWaits() throws Exception {
+    void withoutNamesWhileRunningWritesGoOnAndARestartedMemberReturnsWithThem() throws Exception {
         ensemble.pods().start();
         ensemble.awaitReady();
         try (CheckedWrites writes = CheckedWrites.to(ensemble)) {
@@ -106,9 +107,14 @@ final class NameFaultsST {
             writes.awaitMore(20);
 
             ensemble.pods().kill(follower);
-            assertThat(ensemble.awaitReason(follower, "its own name"))
-                    .endsWith("does not resolve; waiting for the headless Service and the name server");
-            assertThat(ensemble.ask(follower).map(MemberReport::state)).contains("WAITING_FOR_NAME");
+            ensemble.pods()
+                    .await(
+                            "it has restarted",
+                            TestEnsemble.DEADLINE,
+                            _ -> ensemble.restarts().get(follower) > 0);
+            await("it does not wait for its own name")
+                    .atMost(TestEnsemble.DEADLINE)
+                    .until(() -> ensemble.ask(follower).map(MemberReport::state).equals(Optional.of("RUNNING")));
             writes.awaitMore(20);
             ensemble.pods().restoreNames();
 

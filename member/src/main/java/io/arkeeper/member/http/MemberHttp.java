@@ -17,6 +17,7 @@ import io.arkeeper.member.log.LogLevel;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.metrics.Counts;
 import io.arkeeper.member.metrics.Metrics;
+import io.arkeeper.member.peers.MemberAddress;
 import io.arkeeper.member.superuser.SuperuserSessions;
 import io.arkeeper.member.superuser.SuperuserSessions.Given;
 import java.lang.management.ManagementFactory;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
  *   <tr><td>GET /livez /readyz /startupz</td><td>200 or 503, the reason in one sentence</td></tr>
  *   <tr><td>GET /readyz?wait=900ms</td><td>the same once it is ready, at the latest after that time</td></tr>
  *   <tr><td>GET /metrics</td><td>Prometheus text</td></tr>
+ *   <tr><td>GET /api/v1/address</td><td>JSON, see {@link AddressRoute}</td></tr>
  *   <tr><td>GET /api/v1/member</td><td>JSON</td></tr>
  *   <tr><td>GET /api/v1/ensemble</td><td>JSON, complete at the leader: the members, what the leader does about the
  *   membership ({@code step}), and the last change it made since it leads ({@code lastChange})</td></tr>
@@ -107,6 +109,7 @@ public final class MemberHttp implements AutoCloseable {
                         unread("httpPort"))
                 .on("GET", "/livez", body -> HttpAnswer.of(health.live()))
                 .onQuery("GET", "/readyz", (query, body) -> ready.to(query))
+                .onQuery("GET", MemberAddress.PATH, new AddressRoute(settings.identity(), member.locator()))
                 .on("GET", "/startupz", body -> HttpAnswer.of(health.started()))
                 .on("GET", "/metrics", body -> HttpAnswer.page(Metrics.CONTENT_TYPE, metrics.page()));
         EnsembleReporter ensemble = new EnsembleReporter(member);

@@ -42,6 +42,7 @@ import io.arkeeper.member.metrics.DiskMetrics;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.metrics.SuperuserMetrics;
 import io.arkeeper.member.metrics.TlsMetrics;
+import io.arkeeper.member.peers.PeerLocator;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.peers.PeerReport;
 import io.arkeeper.member.peers.PeerTls;
@@ -55,6 +56,7 @@ import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.server.TlsKeys;
 import io.arkeeper.member.server.TrialWrite;
 import io.arkeeper.member.superuser.SuperuserSessions;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,6 +73,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,6 +99,7 @@ public final class Member {
     private final MemberAuth auth;
     private final SuperuserSessions superusers;
     private final PeerQuestions questions;
+    private final PeerLocator locator;
     private final Function<String, Scale> scales;
     private final SeatRelease seatRelease;
     private final AdoptionStart adoption;
@@ -142,6 +146,7 @@ public final class Member {
                 new SuperuserSessions(settings.identity().toString(), System::nanoTime, random, Logging.superuser());
         this.questions =
                 new PeerQuestions(settings.identity(), settings.topology(), tls.map(Function.<PeerTls>identity()));
+        this.locator = new PeerLocator(settings.identity(), settings.topology(), this::useNewAddress);
         this.fence = new PodFence(
                 pod -> PodFence.judge(settings.identity(), pod, others(), id -> questions
                         .ask(Set.of(id))
@@ -199,6 +204,24 @@ public final class Member {
 
     private Optional<EnsembleConfig> firstConfiguration(MemberDisk own, DiskFinding found) {
         return new InitialConfiguration(settings.identity(), own, status, stop, topology, questions).decide(found);
+    }
+
+    /**
+     * Begins to find the other members without their DNS names. Call it once {@code httpPort} is open.
+     *
+     * @param clusterIp asks Kubernetes for the address of the Service that leads to all members
+     */
+    public void locatePeers(Supplier<Optional<InetAddress>> clusterIp) {
+        locator.start(ports.address(), clusterIp);
+    }
+
+    public PeerLocator locator() {
+        return locator;
+    }
+
+    private void useNewAddress(MemberId id) {
+        questions.askAgain(id);
+        server.ifPresent(embedded -> embedded.callAgain(id));
     }
 
     private boolean awaitOwnName() {
@@ -509,6 +532,7 @@ public final class Member {
         adoption.current().ifPresent(MemberAdoption::close);
         tls.ifPresent(MemberTls::close);
         auth.close();
+        locator.close();
         unreachable.close();
         questions.close();
         disk.ifPresent(MemberDisk::close);

@@ -10,6 +10,8 @@ import java.util.Optional;
  *
  * <p>Only the own name is waited for. Waiting for peers' names would let one pod that cannot be scheduled block the
  * restart of all others; starting before the own name resolves leaves a leader that cannot commit (ZOOKEEPER-4708).
+ * The bind address or the pod's {@code /etc/hosts} answers at once, so a member waits only if its name is not the one
+ * that Kubernetes gave the pod, as with a wrong {@code clusterDomain}, or if the pod uses the node's network.
  */
 final class OwnName {
 

@@ -8,11 +8,12 @@ import java.net.spi.InetAddressResolverProvider;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Resolves names as the JDK does, but does not wait for a name server that does not answer, see {@link
- * RememberedNames}. It never resolves addresses to names: {@code getHostName()} of an address without a name is the
+ * RememberedNames}, and asks none for {@link KnownAddresses}. It never resolves addresses to names: {@code getHostName()} of an address without a name is the
  * address.
  *
  * <p>Nothing here needs the name of an address, and it could not be trusted. But the JDK's HTTPS server asks for it at
@@ -26,6 +27,9 @@ public final class AddressResolver extends InetAddressResolverProvider {
 
     /** Name servers of clusters answer in milliseconds; libc asks again after five seconds. */
     private static final Duration TIMEOUT = Duration.ofMillis(500);
+
+    /** How long an answer is used again. The JDK's own cache would also delay a change of {@link KnownAddresses}. */
+    private static final Duration FRESH = Duration.ofSeconds(1);
 
     /**
      * Resolves the names in the file that {@code -Djdk.net.hosts.file} names in the same way as those of a name server;
@@ -45,7 +49,7 @@ public final class AddressResolver extends InetAddressResolverProvider {
         Source source = file == null
                 ? (host, policy) -> builtin.lookupByName(host, policy).toList()
                 : (host, policy) -> new HostsFile(Path.of(file)).find(host);
-        return new Resolver(source, new RememberedNames(TIMEOUT));
+        return new Resolver(source, new RememberedNames(TIMEOUT, FRESH));
     }
 
     @Override
@@ -62,7 +66,10 @@ public final class AddressResolver extends InetAddressResolverProvider {
 
         @Override
         public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
-            return names.find(host, policy.characteristics(), () -> source.find(host, policy)).stream();
+            Optional<InetAddress> known = KnownAddresses.OF_PROCESS.find(host);
+            return known.isPresent()
+                    ? known.stream()
+                    : names.find(host, policy.characteristics(), () -> source.find(host, policy)).stream();
         }
 
         @Override

@@ -57,10 +57,15 @@ final class RememberedNames {
     private static final int MOST_NAMES = 1000;
 
     private final Duration timeout;
+    private final Duration fresh;
     private final Map<Question, Name> names = new LinkedHashMap<>(16, 0.75F, true); // used longest ago first
 
-    /** @param timeout how long to wait for a name that was resolved before */
-    RememberedNames(Duration timeout) {
+    /**
+     * @param timeout how long to wait for a name that was resolved before
+     * @param fresh how long found addresses are returned without a new query
+     */
+    RememberedNames(Duration timeout, Duration fresh) {
+        this.fresh = fresh;
         this.timeout = timeout;
     }
 
@@ -105,6 +110,7 @@ final class RememberedNames {
         private Optional<Answer> last = Optional.empty();
         private Optional<CompletableFuture<Answer>> underWay = Optional.empty();
         private boolean isOverdue; // what is under way
+        private long foundAt; // nanoseconds
 
         private Name(String host) {
             this.host = host;
@@ -118,6 +124,9 @@ final class RememberedNames {
             CompletableFuture<Answer> answer;
             Optional<Answer> before;
             synchronized (this) {
+                if (isFound() && System.nanoTime() - foundAt < fresh.toNanos()) {
+                    return last.orElseThrow();
+                }
                 answer = underWay.orElseGet(() -> ask(lookup));
                 before = last;
                 if (isOverdue && before.isPresent() && !answer.isDone()) {
@@ -164,6 +173,7 @@ final class RememberedNames {
         private synchronized Answer end(Answer answer) {
             if (answer instanceof Answer.Found || !isFound()) {
                 last = Optional.of(answer);
+                foundAt = System.nanoTime();
             }
             underWay = Optional.empty();
             return answer;

@@ -49,7 +49,8 @@ public final class PeerQuestions implements AutoCloseable {
     private final Optional<PeerTls> tls;
     private final ExecutorService executor = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("peer-question-", 1).factory());
-    private final OpenQuestions<PeerReport> questions = new OpenQuestions<>(executor);
+    private final OpenQuestions<PeerReport> questions =
+            new OpenQuestions<>(executor, report -> report.statement() instanceof PeerStatement.Answered);
 
     /** @param tls empty if this member has no certificates */
     public PeerQuestions(MemberIdentity self, Topology topology, Optional<PeerTls> tls) {
@@ -69,6 +70,11 @@ public final class PeerQuestions implements AutoCloseable {
     /** The same for a caller that blocks others meanwhile: a peer that has not answered after a moment is silent. */
     public SortedMap<MemberId, PeerStatement> askBriefly(Collection<MemberId> ids) {
         return ask(ids, tls.isPresent() ? BRIEFLY_WITH_TLS : BRIEFLY);
+    }
+
+    /** Repeats an open question, because the member has another address now. */
+    public void askAgain(MemberId id) {
+        questions.askAgain(id);
     }
 
     private SortedMap<MemberId, PeerStatement> ask(Collection<MemberId> ids, Duration timeout) {

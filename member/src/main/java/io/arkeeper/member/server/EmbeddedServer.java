@@ -112,6 +112,11 @@ public final class EmbeddedServer {
         this.applyFailed = applyFailed;
     }
 
+    /** Repeats a recent call to a member's election port, because the member has another address now. */
+    public void callAgain(MemberId id) {
+        Optional.ofNullable(peer).ifPresent(running -> running.callAgain(id.value()));
+    }
+
     /** Closes the plaintext connections with other members, now that TLS is required. */
     public void shutPlaintext() {
         GuardedPeer running = peer;

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +76,23 @@ final class StatefulSetReaderIT {
                                 200,
                                 "{\"metadata\": {\"deletionTimestamp\": \"2026-01-01T00:00:00Z\"}, \"spec\": {\"replicas\": 0}}"))
                 .isEqualTo(new Scale.Deleted());
+    }
+
+    @Test
+    void ofAService_theClusterIpIsRead_andEverythingElseIsNone() {
+        URI uri = URI.create("http://127.0.0.1:" + api.getAddress().getPort());
+        ServiceReader reader = new ServiceReader(new ApiServer(Optional.of(uri), serviceAccount), "ns", "zk-peers");
+
+        answer = "{\"spec\": {\"clusterIP\": \"10.96.0.7\"}}";
+        assertThat(reader.get()).contains(InetAddress.ofLiteral("10.96.0.7"));
+        assertThat(asked).isEqualTo("GET /api/v1/namespaces/ns/services/zk-peers Bearer secret");
+
+        for (String other : List.of("{\"spec\": {\"clusterIP\": \"None\"}}", "{}", "<html>")) {
+            answer = other;
+            assertThat(reader.get()).isEmpty();
+        }
+        status = 403;
+        assertThat(reader.get()).isEmpty();
     }
 
     @Test

@@ -48,8 +48,18 @@ final class RememberedNamesTest {
     }
 
     @Test
+    void freshAddressesAreReturnedWithoutAQuery_butNotTheAnswerThatThereAreNone() throws Exception {
+        RememberedNames names = new RememberedNames(LONG, LONG);
+        assertThatThrownBy(() -> find(names, RememberedNamesTest::unknown)).isInstanceOf(UnknownHostException.class);
+
+        assertThat(find(names, () -> BEFORE)).isEqualTo(BEFORE);
+        assertThat(find(names, () -> AFTER)).isEqualTo(BEFORE);
+    }
+
+    @Test
     void aNameThatWasNeverFoundIsWaitedFor() throws Exception {
-        FutureTask<List<InetAddress>> found = new FutureTask<>(() -> find(new RememberedNames(SHORT), this::silent));
+        FutureTask<List<InetAddress>> found =
+                new FutureTask<>(() -> find(new RememberedNames(SHORT, Duration.ZERO), this::silent));
         Thread.ofVirtual().start(found);
         asked.await();
         lateAnswer.complete(BEFORE);
@@ -59,7 +69,7 @@ final class RememberedNamesTest {
 
     @Test
     void withoutAnAnswerTheLastAddressesAreUsed_andOnlyOneQueryIsOpen() throws Exception {
-        RememberedNames names = new RememberedNames(SHORT);
+        RememberedNames names = new RememberedNames(SHORT, Duration.ZERO);
         find(names, () -> BEFORE);
 
         assertThat(find(names, this::silent)).isEqualTo(BEFORE);
@@ -70,7 +80,7 @@ final class RememberedNamesTest {
 
     @Test
     void anotherNameIsNotTakenForIt() throws Exception {
-        RememberedNames names = new RememberedNames(SHORT);
+        RememberedNames names = new RememberedNames(SHORT, Duration.ZERO);
         find(names, () -> BEFORE);
         find(names, this::silent);
 
@@ -80,7 +90,7 @@ final class RememberedNamesTest {
 
     @Test
     void anAnswerThatComesLateIsRemembered() throws Exception {
-        RememberedNames names = new RememberedNames(SHORT);
+        RememberedNames names = new RememberedNames(SHORT, Duration.ZERO);
         find(names, () -> BEFORE);
         find(names, this::silent);
         lateAnswer.complete(AFTER);
@@ -96,7 +106,7 @@ final class RememberedNamesTest {
 
     @Test
     void anAnswerInTimeReplacesWhatItWas() throws Exception {
-        RememberedNames names = new RememberedNames(LONG);
+        RememberedNames names = new RememberedNames(LONG, Duration.ZERO);
         find(names, () -> BEFORE);
 
         assertThat(find(names, () -> AFTER)).isEqualTo(AFTER);
@@ -104,7 +114,7 @@ final class RememberedNamesTest {
 
     @Test
     void thatThereIsNoSuchNameIsHeardAtOnce() throws Exception {
-        RememberedNames names = new RememberedNames(LONG);
+        RememberedNames names = new RememberedNames(LONG, Duration.ZERO);
         find(names, () -> BEFORE);
 
         assertThatThrownBy(() -> find(names, RememberedNamesTest::unknown))
@@ -114,7 +124,7 @@ final class RememberedNamesTest {
 
     @Test
     void doesNotWaitEitherForANameThatWasNotKnownBefore() {
-        RememberedNames names = new RememberedNames(SHORT);
+        RememberedNames names = new RememberedNames(SHORT, Duration.ZERO);
         assertThatThrownBy(() -> find(names, RememberedNamesTest::unknown)).isInstanceOf(UnknownHostException.class);
 
         assertThatThrownBy(() -> find(names, this::silent)).isInstanceOf(UnknownHostException.class);
@@ -122,7 +132,7 @@ final class RememberedNamesTest {
 
     @Test
     void manyNamesThatAreNotKnownPushOutNoneThatIs() throws Exception {
-        RememberedNames names = new RememberedNames(SHORT);
+        RememberedNames names = new RememberedNames(SHORT, Duration.ZERO);
         find(names, () -> BEFORE);
         for (int i = 0; i < 1100; i++) {
             String other = "other-" + i;

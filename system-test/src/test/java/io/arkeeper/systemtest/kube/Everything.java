@@ -100,6 +100,7 @@ final class Everything {
               externalTrafficPolicy: Local
               labels: {team: search}
               annotations: {example.com/owner: search}
+            peersService: {enabled: true}
             headlessService: {labels: {team: search}, annotations: {example.com/owner: search}}
             externalAccess:
               type: NodePort
@@ -127,6 +128,7 @@ final class Everything {
               container: {stdin: true, tty: true}
               configMap: {metadata: {annotations: {merged: 'yes'}}}
               clientService: {spec: {internalTrafficPolicy: Cluster}}
+              peersService: {metadata: {annotations: {merged: 'yes'}}}
               headlessService: {metadata: {annotations: {merged: 'yes'}}}
               externalService: {spec: {sessionAffinity: ClientIP}}
               podDisruptionBudget: {spec: {unhealthyPodEvictionPolicy: AlwaysAllow}}

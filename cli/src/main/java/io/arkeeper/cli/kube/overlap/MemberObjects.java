@@ -59,7 +59,7 @@ record MemberObjects(String release, String namespace, String set, List<Selectin
             return found.kind() == SelectingKind.STATEFUL_SET
                     && List.of(set, set + "-observer").contains(found.name());
         }
-        return found.name().matches(Pattern.quote(set) + "(-headless|-observer|-external-[0-9]+)?")
+        return found.name().matches(Pattern.quote(set) + "(-headless|-peers|-observer|-external-[0-9]+)?")
                 && release.equals(found.labels().get(INSTANCE));
     }
 

@@ -3,7 +3,12 @@ package org.apache.zookeeper.server.quorum;
 import io.arkeeper.member.admission.ConnectionFilter;
 import io.arkeeper.member.admission.ElectionMessageParser;
 import io.arkeeper.member.admission.Notifications;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.metrics.CounterSet;
 
@@ -20,9 +25,14 @@ import org.apache.zookeeper.metrics.CounterSet;
  */
 final class ElectionPort extends QuorumCnxManager {
 
+    private static final Duration RECENTLY = Duration.ofSeconds(3); // an election repeats its calls within 2 s
+
     private final GuardedPeer peer;
     private final ConnectionFilter filter;
     private final CounterSet refused = GuardedPeer.refused();
+    private final Map<Long, InetSocketAddress> calling = new ConcurrentHashMap<>();
+    private final Set<Long> callingTwice = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Long> calledAt = new ConcurrentHashMap<>(); // nanoseconds
 
     ElectionPort(GuardedPeer peer) {
         super(
@@ -44,9 +54,51 @@ final class ElectionPort extends QuorumCnxManager {
         return configured > 0 ? configured : peer.tickTime * peer.syncLimit;
     }
 
+    /** Repeats a recent call that led to no connection, because the server has another address now. */
+    void callAgain(long sid) {
+        Long last = calledAt.get(sid);
+        if (last != null && System.nanoTime() - last < RECENTLY.toNanos() && !shutdown) {
+            connectOne(sid);
+        }
+    }
+
+    /**
+     * ZooKeeper calls a server once at a time, and a call to a deleted pod's address lasts until its timeout. A call to
+     * another address does not wait for that.
+     */
+    @Override
+    public boolean initiateConnectionAsync(MultipleAddresses address, Long sid) {
+        if (peer.getView().containsKey(sid)) {
+            calledAt.put(sid, System.nanoTime());
+        }
+        InetSocketAddress first = calling.get(sid);
+        if (first == null || first.equals(address.getOne())) {
+            return super.initiateConnectionAsync(address, sid);
+        }
+        if (callingTwice.add(sid)) {
+            Thread.ofPlatform().daemon().name("election-call-" + sid).start(() -> {
+                try {
+                    call(address, sid);
+                } finally {
+                    callingTwice.remove(sid);
+                }
+            });
+        }
+        return true;
+    }
+
     /** In a thread of its own, which may wait. */
     @Override
     public void initiateConnection(MultipleAddresses address, Long sid) {
+        calling.put(sid, address.getOne());
+        try {
+            call(address, sid);
+        } finally {
+            calling.remove(sid);
+        }
+    }
+
+    private void call(MultipleAddresses address, Long sid) {
         if (!peer.isFenced(address.getOne())) {
             peer.connecting(sid, () -> super.initiateConnection(address, sid));
         }

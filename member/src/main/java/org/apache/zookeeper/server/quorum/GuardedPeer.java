@@ -209,6 +209,13 @@ public class GuardedPeer extends QuorumPeer {
         return held;
     }
 
+    /** See {@link ElectionPort#callAgain}. */
+    public void callAgain(long sid) {
+        if (getQuorumCnxManager() instanceof ElectionPort port) {
+            port.callAgain(sid);
+        }
+    }
+
     /** Closes the plaintext connections with other members, now that TLS is required. */
     public void shutPlaintext() {
         plaintext.shut();

@@ -8,14 +8,21 @@ import io.arkeeper.member.testing.NoForeignEnsembles;
 import io.arkeeper.member.testing.NoServerFailures;
 import io.arkeeper.member.testing.PeerMessages;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.quorum.QuorumCnxManager.Message;
 import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
+import org.apache.zookeeper.server.quorum.auth.NullQuorumAuthLearner;
+import org.apache.zookeeper.server.quorum.auth.QuorumAuthLearner;
 import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +46,44 @@ final class ElectionPortTest {
         assertThat(port.pollRecvQueue(0, TimeUnit.MILLISECONDS)).isNull();
     }
 
+    /** The first call hangs in its login, as one to a deleted pod hangs before it is connected. */
+    @Test
+    void aCallToANewAddress_doesNotWaitForTheCallToTheFormerOne() throws Exception {
+        CountDownLatch firstCall = new CountDownLatch(1);
+        CompletableFuture<Void> timeout = new CompletableFuture<>();
+        GuardedPeer peer = peer();
+        peer.initialize();
+        peer.authLearner = hangsOnce(firstCall, timeout);
+        QuorumCnxManager port = peer.createCnxnManager();
+        try (ServerSocket former = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket current = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            current.setSoTimeout(20_000);
+            port.connectOne(2, new MultipleAddresses((InetSocketAddress) former.getLocalSocketAddress()));
+            firstCall.await();
+
+            port.connectOne(2, new MultipleAddresses((InetSocketAddress) current.getLocalSocketAddress()));
+
+            try (Socket call = current.accept()) {
+                assertThat(call.getInputStream().read()).isNotNegative();
+            }
+        } finally {
+            timeout.complete(null);
+            port.halt();
+        }
+    }
+
+    private static QuorumAuthLearner hangsOnce(CountDownLatch called, CompletableFuture<Void> end) {
+        return new NullQuorumAuthLearner() {
+            @Override
+            public void authenticate(Socket socket, String host) {
+                if (called.getCount() > 0) {
+                    called.countDown();
+                    end.join();
+                }
+            }
+        };
+    }
+
     private static ByteBuffer notification() throws IOException {
         ByteBuffer framed = ByteBuffer.wrap(PeerMessages.notification(SERVERS));
         byte[] message = new byte[framed.getInt()];
@@ -50,7 +95,10 @@ final class ElectionPortTest {
         GuardedPeer peer = new Peer();
         InetSocketAddress address = InetSocketAddress.createUnresolved("zk-0", 2888);
         peer.setMyid(1);
-        peer.setQuorumVerifier(new QuorumMaj(Map.of(1L, new QuorumServer(1, address, address))), false);
+        peer.setQuorumVerifier(
+                new QuorumMaj(
+                        Map.of(1L, new QuorumServer(1, address, address), 2L, new QuorumServer(2, address, address))),
+                false);
         return peer;
     }
 

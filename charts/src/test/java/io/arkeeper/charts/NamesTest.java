@@ -77,7 +77,7 @@ class NamesTest {
     void nameTooLongForObservers_isRefusedOnlyWhereThereAreAny() throws Exception {
         String release = "a".repeat(34);
 
-        assertThat(HELM.render(MYZK.named(release)).objects()).hasSize(9);
+        assertThat(HELM.render(MYZK.named(release)).objects()).hasSize(10);
         assertThat(Refusal.problems(HELM, MYZK.named(release).with("observers: 1")))
                 .containsExactly(
                         "the observers' StatefulSet's name " + release

@@ -100,7 +100,6 @@ final class Everything {
               externalTrafficPolicy: Local
               labels: {team: search}
               annotations: {example.com/owner: search}
-            peersService: {enabled: true}
             headlessService: {labels: {team: search}, annotations: {example.com/owner: search}}
             externalAccess:
               type: NodePort

@@ -52,6 +52,7 @@ final class EverythingTest {
             Map.entry("podMonitor.interval", "ChartIT"),
             Map.entry("podMonitor.scrapeTimeout", "ChartIT"),
             Map.entry("podMonitor.labels", "ChartIT"),
+            Map.entry("peersService.enabled", "PeersServiceIT"),
             Map.entry("serviceMonitor.enabled", "ChartIT"),
             Map.entry("serviceMonitor.interval", "ChartIT"),
             Map.entry("serviceMonitor.scrapeTimeout", "ChartIT"),

@@ -73,8 +73,8 @@ final class CheckedWrites implements AutoCloseable {
         }
     }
 
-    private static void makeRoot(ZooKeeper client) throws KeeperException, InterruptedException {
-        while (true) {
+    private void makeRoot(ZooKeeper client) throws KeeperException, InterruptedException {
+        while (!stopping) {
             try {
                 client.create(ROOT, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 return;

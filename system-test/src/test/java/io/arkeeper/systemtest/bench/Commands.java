@@ -171,8 +171,24 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         EmbeddedServer.purge(volume.resolve("log"), volume.resolve("data"), 3);
     }
 
+    List<Path> snapshotsOfMember(int ordinal) throws IOException {
+        try (Stream<Path> files = Files.list(work.resolve("m" + ordinal).resolve("data/data/version-2"))) {
+            return files.filter(file -> file.getFileName().toString().matches("snapshot[.][0-9a-f]+([.](gz|snappy))?"))
+                    .toList();
+        }
+    }
+
+    /** Deletes the volume of a member that does not run. */
+    void emptyMember(int ordinal) throws IOException {
+        delete(work.resolve("m" + ordinal).resolve("data"));
+    }
+
     void deleteData() throws IOException {
-        try (Stream<Path> files = Files.walk(work)) {
+        delete(work);
+    }
+
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

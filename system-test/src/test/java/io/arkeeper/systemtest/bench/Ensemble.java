@@ -1,6 +1,5 @@
 package io.arkeeper.systemtest.bench;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.systemtest.bench.LoadReport.Contender;
 import io.arkeeper.systemtest.bench.Requests.Round;
@@ -156,18 +155,7 @@ final class Ensemble implements AutoCloseable {
 
     /** The size of the live objects in the first server's heap. */
     long heapBytes() throws IOException {
-        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        Process asked = new ProcessBuilder(
-                        jcmd.toString(),
-                        Long.toString(servers.getFirst().process().pid()),
-                        "GC.class_histogram")
-                .start();
-        String total = new String(asked.getInputStream().readAllBytes(), UTF_8)
-                .lines()
-                .filter(line -> line.startsWith("Total"))
-                .findFirst()
-                .orElseThrow(() -> new IOException("no histogram of the heap"));
-        return Long.parseLong(total.split(" +")[2]);
+        return servers.getFirst().liveHeapBytes();
     }
 
     @Override

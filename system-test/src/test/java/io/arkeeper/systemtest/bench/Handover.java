@@ -13,8 +13,9 @@ import java.util.Optional;
  * @param clientGap the longest time between two acknowledged writes of a client meanwhile
  * @param clientLate the part of it after the next leader served: the client's back-off and reconnection
  * @param stages of {@code leaderless}, as far as the next leader's log shows them
+ * @param idleLost how many of the {@link IdleClients} of the other servers lost their connection
  */
-record Handover(double leaderless, double clientGap, double clientLate, Map<Stage, Double> stages) {
+record Handover(double leaderless, double clientGap, double clientLate, Map<Stage, Double> stages, int idleLost) {
 
     /** What the next leader does, in this order. */
     enum Stage {

@@ -1,6 +1,7 @@
 package io.arkeeper.systemtest.bench;
 
 import io.arkeeper.systemtest.bench.HandoverReport.Event;
+import io.arkeeper.testing.ClientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,16 +10,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.Version;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * How long an ensemble of three has no leader when its leader is stopped or killed, and how long a client waits for a
- * write: members compared with plain {@code QuorumPeerMain} with the same jars, JVM and heap, in turns in the same
+ * How long an ensemble of three has no leader when its leader is stopped, killed or frozen, how long a client waits for a
+ * write, and how many idle clients lose their connection: members compared with plain {@code QuorumPeerMain} with the same jars, JVM and heap, in turns in the same
  * run.
  *
  * <p>The servers report this themselves: it is the time from the last {@code Mode: leader} of the old leader to the
@@ -29,15 +29,29 @@ public final class HandoverBench {
     private static final int SERVERS = 3;
     private static final String HEAP = "256m";
     private static final Duration PAUSE = Duration.ofMillis(2); // of the client, which must not load the servers
-    private static final Duration SESSION = Duration.ofSeconds(30);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static final int ROUNDS_A_TLS_ROUND = 3; // with TLS clients are only counted, which needs fewer rounds
+
+    private enum Loss {
+        STOP("leader stopped (SIGTERM)"),
+        KILL("leader killed (SIGKILL)"),
+        FREEZE("leader frozen (SIGSTOP)");
+
+        private final String words;
+
+        Loss(String words) {
+            this.words = words;
+        }
+    }
 
     private final Path work;
     private final Commands commands;
     private final int rounds;
 
-    private HandoverBench(Path home, Path work, int rounds) {
-        this.work = work;
+    private HandoverBench(Path home, Path work, int rounds) throws IOException {
+        this.work = Files.createDirectories(work);
         this.commands = new Commands(home, work, SERVERS, HEAP);
         this.rounds = rounds;
     }
@@ -48,32 +62,55 @@ public final class HandoverBench {
      */
     public static void main(String[] arguments) throws Exception {
         int rounds = Integer.parseInt(arguments[3]);
-        List<Event> events = new HandoverBench(Path.of(arguments[0]), Path.of(arguments[1]), rounds).run();
-        HandoverReport report = new HandoverReport(Version.getVersion(), events);
+        Path home = Path.of(arguments[0]);
+        Path work = Path.of(arguments[1]);
+        HandoverReport report = new HandoverReport(
+                Version.getVersion(),
+                new HandoverBench(home, work.resolve("plaintext"), rounds).run(),
+                new HandoverBench(home, work.resolve("tls"), Math.ceilDiv(rounds, ROUNDS_A_TLS_ROUND)).runWithTls());
         System.out.println(report.stages());
         Files.writeString(Path.of(arguments[2]), report.text());
     }
 
     private List<Event> run() throws Exception {
+        return compare(
+                new Ensemble(213, commands::plain, Optional.empty()),
+                new Ensemble(214, commands::member, Optional.empty()));
+    }
+
+    private List<Event> runWithTls() throws Exception {
+        Members.Material material = new Members.Material(214, work);
+        ClientFiles keys = ClientFiles.write(work.resolve("keys"), material.replace(), material.authority());
+        return compare(
+                new Ensemble(213, (subnet, ordinal) -> commands.withTls(subnet, ordinal, keys), Optional.of(material)),
+                new Ensemble(
+                        214,
+                        (subnet, ordinal) -> commands.member(subnet, ordinal, material.environment()),
+                        Optional.of(material)));
+    }
+
+    private List<Event> compare(Ensemble plain, Ensemble members) throws Exception {
         commands.wantServers(SERVERS);
-        try (Ensemble plain = new Ensemble(213, commands::plain);
-                Ensemble members = new Ensemble(214, commands::member)) {
+        try (plain;
+                members) {
             plain.start();
             members.start();
-            return List.of(
-                    compare("leader stopped (SIGTERM)", plain, members, false),
-                    compare("leader killed (SIGKILL)", plain, members, true));
+            List<Event> events = new ArrayList<>();
+            for (Loss loss : Loss.values()) {
+                events.add(compare(loss, plain, members));
+            }
+            return events;
         }
     }
 
-    private Event compare(String what, Ensemble plain, Ensemble members, boolean kill) throws Exception {
-        Event event = new Event(what, new ArrayList<>(), new ArrayList<>());
+    private Event compare(Loss loss, Ensemble plain, Ensemble members) throws Exception {
+        Event event = new Event(loss.words, new ArrayList<>(), new ArrayList<>());
         for (int round = 0; round < rounds; round++) {
-            event.plain().add(plain.loseLeader(kill));
-            event.members().add(members.loseLeader(kill));
+            event.plain().add(plain.loseLeader(loss));
+            event.members().add(members.loseLeader(loss));
             System.out.printf(
                     "%s, round %d: plain %.0f ms, Arkeeper %.0f ms without a leader%n",
-                    what,
+                    loss.words,
                     round + 1,
                     event.plain().getLast().leaderless(),
                     event.members().getLast().leaderless());
@@ -89,9 +126,11 @@ public final class HandoverBench {
 
         private final int subnet;
         private final Command command;
+        private final Optional<Members.Material> tls;
         private final List<Server> servers = new ArrayList<>();
 
-        private Ensemble(int subnet, Command command) {
+        private Ensemble(int subnet, Command command, Optional<Members.Material> tls) {
+            this.tls = tls;
             this.subnet = subnet;
             this.command = command;
         }
@@ -111,12 +150,20 @@ public final class HandoverBench {
             return work.resolve("%d-%d.log".formatted(subnet, ordinal));
         }
 
-        private Handover loseLeader(boolean kill) throws Exception {
+        private Handover loseLeader(Loss loss) throws Exception {
             int old = leader(Optional.empty()).orElseThrow();
             Handover handover;
-            try (SteadyLoad load = new SteadyLoad(this::connect, PAUSE)) {
+            List<Server> others = servers.stream()
+                    .filter(server -> !server.equals(servers.get(old)))
+                    .toList();
+            try (SteadyLoad load = new SteadyLoad(() -> connect(loss == Loss.FREEZE ? others : servers), PAUSE);
+                    IdleClients idle = new IdleClients(() -> connect(others))) {
                 load.awaitWrites(TIMEOUT);
-                handover = loseLeader(old, kill, load);
+                handover = loseLeader(old, loss, load, idle);
+            } finally {
+                if (loss == Loss.FREEZE) {
+                    servers.get(old).process().destroyForcibly();
+                }
             }
             servers.get(old).process().waitFor();
             servers.set(old, start(old));
@@ -124,7 +171,7 @@ public final class HandoverBench {
             return handover;
         }
 
-        private Handover loseLeader(int old, boolean kill, SteadyLoad load) throws Exception {
+        private Handover loseLeader(int old, Loss loss, SteadyLoad load, IdleClients idle) throws Exception {
             Server leader = servers.get(old);
             Moment[] last = {Moment.now()};
             Thread watch = Thread.ofPlatform().start(() -> {
@@ -133,10 +180,10 @@ public final class HandoverBench {
                     Server.pause();
                 }
             });
-            if (kill) {
-                leader.process().destroyForcibly();
-            } else {
-                leader.process().destroy();
+            switch (loss) {
+                case STOP -> leader.process().destroy();
+                case KILL -> leader.process().destroyForcibly();
+                case FREEZE -> leader.freeze();
             }
             long deadline = System.nanoTime() + TIMEOUT.toNanos();
             Optional<Integer> next = Optional.empty();
@@ -155,7 +202,8 @@ public final class HandoverBench {
                     (serves.nanos() - last[0].nanos()) / 1e6,
                     gap.millis(),
                     Math.max(0, gap.toNanos() - serves.nanos()) / 1e6,
-                    Handover.stages(LogLine.read(log(next.get())), last[0].clock(), serves.clock()));
+                    Handover.stages(LogLine.read(log(next.get())), last[0].clock(), serves.clock()),
+                    idle.lost());
         }
 
         private Optional<Integer> leader(Optional<Integer> but) {
@@ -166,17 +214,11 @@ public final class HandoverBench {
                     .findFirst();
         }
 
-        private ZooKeeper connect() throws IOException, InterruptedException {
-            String addresses =
-                    servers.stream().map(server -> server.address() + ":2181").collect(Collectors.joining(","));
-            CountDownLatch connected = new CountDownLatch(1);
-            ZooKeeper client =
-                    new ZooKeeper(addresses, Math.toIntExact(SESSION.toMillis()), event -> connected.countDown());
-            if (!connected.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                client.close();
-                throw new IOException("no session with any server");
-            }
-            return client;
+        private ZooKeeper connect(List<Server> anyOf) throws IOException, InterruptedException {
+            int port = tls.isPresent() ? Members.SECURE_CLIENTS : Members.CLIENTS;
+            return Members.connect(
+                    anyOf.stream().map(server -> server.address() + ":" + port).collect(Collectors.joining(",")),
+                    tls.map(Members.Material::clientConfig).orElseGet(ZKClientConfig::new));
         }
 
         private void awaitAll() throws IOException {

@@ -5,14 +5,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The results of {@code make bench-handover}.
  *
  * @param zooKeeper the version that both run
+ * @param withTls the same events in the same order, with TLS for clients and between servers
  */
-record HandoverReport(String zooKeeper, List<Event> events) {
+record HandoverReport(String zooKeeper, List<Event> events, List<Event> withTls) {
 
     /** A way to lose a leader, with the results of each turn. */
     record Event(String name, List<Handover> plain, List<Handover> members) {}
@@ -22,15 +24,22 @@ record HandoverReport(String zooKeeper, List<Event> events) {
         return """
                 Three servers of plain ZooKeeper %s and three members, with the same jars, JVM and heap, lose their leader %d times each in
                 the same run, while one client writes. Milliseconds: median, and worst in brackets. The client waits up to a second
-                before it connects again.
+                before it connects again. When the leader freezes, it is a client of the other servers. Ticks are the default 2 s.
 
                 | | time without a leader: plain ZooKeeper | Arkeeper | longest time between two acknowledged writes: plain ZooKeeper | Arkeeper |
+                |---|---|---|---|---|
+                %s
+
+                | idle clients of the other servers that lose their connection | plain ZooKeeper | Arkeeper | with TLS: plain ZooKeeper | Arkeeper |
                 |---|---|---|---|---|
                 %s
                 """.formatted(
                         zooKeeper,
                         events.getFirst().plain().size(),
-                        events.stream().map(HandoverReport::row).collect(Collectors.joining("\n")));
+                        events.stream().map(HandoverReport::row).collect(Collectors.joining("\n")),
+                        IntStream.range(0, events.size())
+                                .mapToObj(number -> idleRow(events.get(number), withTls.get(number)))
+                                .collect(Collectors.joining("\n")));
     }
 
     /**
@@ -62,6 +71,21 @@ record HandoverReport(String zooKeeper, List<Event> events) {
                         cell(event.members(), Handover::leaderless),
                         cell(event.plain(), Handover::clientGap),
                         cell(event.members(), Handover::clientGap));
+    }
+
+    private static String idleRow(Event event, Event tls) {
+        return "| %s | %s | %s | %s | %s |"
+                .formatted(
+                        event.name(),
+                        lost(event.plain()),
+                        lost(event.members()),
+                        lost(tls.plain()),
+                        lost(tls.members()));
+    }
+
+    private static String lost(List<Handover> rounds) {
+        return "%d of %d"
+                .formatted(rounds.stream().mapToInt(Handover::idleLost).sum(), rounds.size() * IdleClients.COUNT);
     }
 
     private static String cell(List<Handover> rounds, ToDoubleFunction<Handover> figure) {

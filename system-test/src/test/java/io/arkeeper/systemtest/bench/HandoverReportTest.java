@@ -16,15 +16,21 @@ final class HandoverReportTest {
                 "stopped",
                 List.of(handover(700, 1_500, 20), handover(600, 900, 10), handover(650, 1_000, 15)),
                 List.of(handover(150, 800, 2), handover(130, 700, 1), handover(300, 2_000, 9)));
-        Event killed = new Event("killed", List.of(handover(0, 1, 3)), List.of(new Handover(100, 600, 500, Map.of())));
+        Event killed =
+                new Event("killed", List.of(handover(0, 1, 3)), List.of(new Handover(100, 600, 500, Map.of(), 0)));
 
-        HandoverReport report = new HandoverReport("3.9.5", List.of(stopped, killed));
+        HandoverReport report = new HandoverReport("3.9.5", List.of(stopped, killed), List.of(killed, stopped));
 
         assertThat(report.text())
                 .contains("plain ZooKeeper 3.9.5 and three members")
                 .endsWith("""
                         | stopped | 650 (700) | 150 (300) | 1000 (1500) | 800 (2000) |
                         | killed | 0 (0) | 100 (100) | 1 (1) | 600 (600) |
+
+                        | idle clients of the other servers that lose their connection | plain ZooKeeper | Arkeeper | with TLS: plain ZooKeeper | Arkeeper |
+                        |---|---|---|---|---|
+                        | stopped | 21 of 30 | 12 of 30 | 1 of 10 | 0 of 10 |
+                        | killed | 1 of 10 | 0 of 10 | 21 of 30 | 12 of 30 |
                         """);
         assertThat(report.stages()).startsWith("""
                         | | stopped: plain | stopped: Arkeeper | killed: plain | killed: Arkeeper |
@@ -38,6 +44,6 @@ final class HandoverReportTest {
     }
 
     private static Handover handover(double leaderless, double gap, double finalized) {
-        return new Handover(leaderless, gap, 500, Map.of(Stage.FINALIZED, finalized));
+        return new Handover(leaderless, gap, 500, Map.of(Stage.FINALIZED, finalized), gap > 900 ? 10 : 1);
     }
 }

@@ -84,6 +84,28 @@ record Server(Process process, String address, long startedNanos) implements Aut
         return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
     }
 
+    /** The size of the live objects in its heap. This stops it for a full collection. */
+    long liveHeapBytes() throws IOException {
+        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        Process asked = new ProcessBuilder(jcmd.toString(), Long.toString(process.pid()), "GC.class_histogram").start();
+        String total = new String(asked.getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("Total"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("no histogram of the heap"));
+        return Long.parseLong(total.split(" +")[2]);
+    }
+
+    /** SIGSTOP: the process hangs, and its connections stay open. */
+    void freeze() throws IOException, InterruptedException {
+        if (new ProcessBuilder("sh", "-c", "kill -STOP " + process.pid())
+                        .start()
+                        .waitFor()
+                != 0) {
+            throw new IOException("the server at %s was not frozen".formatted(address));
+        }
+    }
+
     /** Resident memory in MiB. */
     double residentMebibytes() throws IOException {
         return mebibytes("VmRSS:");

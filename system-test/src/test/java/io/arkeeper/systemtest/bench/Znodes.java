@@ -25,12 +25,17 @@ public final class Znodes {
                             Op.create(path(number), data.next(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                     .toList());
         }
+        displaceCommitLog(client, bytes);
+    }
+
+    static void displaceCommitLog(ZooKeeper client, int bytes) throws KeeperException, InterruptedException {
+        RandomData data = new RandomData(bytes);
         for (int write = 0; write <= COMMIT_LOG_COUNT; write++) {
             client.setData(path(0), data.next(), -1);
         }
     }
 
-    private static String path(int number) {
+    static String path(int number) {
         String parent = "/p" + number / PER_PARENT;
         return number % PER_PARENT == 0 ? parent : parent + "/n" + number;
     }

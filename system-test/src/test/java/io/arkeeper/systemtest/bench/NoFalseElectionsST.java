@@ -1,0 +1,244 @@
+package io.arkeeper.systemtest.bench;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.server.util.ZxidUtils;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * {@code make test-elections}: three members with the default ticks keep their leader, although the processors are
+ * saturated, the heaps are nearly full, and snapshots are written all the time. One follower joins again and again with an
+ * empty volume, so that the majority mostly depends on the other one.
+ */
+@EnabledIfSystemProperty(named = "elections.minutes", matches = "[0-9]+")
+final class NoFalseElectionsST {
+
+    private static final Duration TIME = Duration.ofMinutes(Long.getLong("elections.minutes", 0));
+    private static final int ZNODES = Integer.getInteger("elections.znodes", 1_000_000);
+    private static final int HEAP_MIB = Integer.getInteger("elections.heap.mib", 2048); // the chart's default
+    private static final int FULL_PERCENT = Integer.getInteger("elections.heap.percent", 85); // of live objects
+    private static final long HEAP_BYTES = (long) HEAP_MIB << 20;
+    private static final int BYTES = 1024;
+    private static final int SERVERS = 3;
+    private static final int SUBNET = 229;
+    private static final Duration JOIN = Duration.ofMinutes(10);
+    private static final List<String> SETTINGS = List.of("initTicks=300", "zooCfg.snapCount=4000");
+    private static final Pattern GC_PAUSE = Pattern.compile(" Pause (\\w+) .* ([0-9.]+)ms$", Pattern.MULTILINE);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path work;
+
+    private Commands commands;
+    private final List<Server> servers = new ArrayList<>();
+    private final Set<Path> snapshots = new HashSet<>();
+
+    @BeforeEach
+    void startMembers() throws IOException {
+        commands =
+                new Commands(Path.of(System.getProperty("arkeeper.member")), work, SERVERS, HEAP_MIB + "m", SETTINGS);
+        commands.wantServers(SERVERS);
+        for (int ordinal = 0; ordinal < SERVERS; ordinal++) {
+            servers.add(start(ordinal));
+        }
+        awaitAll();
+    }
+
+    @AfterEach
+    void stopMembers() throws IOException {
+        for (Server server : servers) {
+            server.close();
+        }
+    }
+
+    @Test
+    void theLeaderStays() throws Exception {
+        fill();
+        awaitAll(); // measuring a heap stops its member, which may cause an election
+        int leader = withMode("leader").getFirst();
+        int follower = withMode("follower").getFirst();
+        int joiner = withMode("follower").getLast();
+        List<Integer> steady = List.of(leader, follower);
+        Map<Integer, Integer> gcLogged =
+                Map.of(leader, gcLog(leader).length(), follower, gcLog(follower).length());
+        noteSnapshots(steady);
+        int snapshotsBefore = snapshots.size();
+        Instant begin = Instant.now();
+        System.out.printf("%s: zk-%d leads, zk-%d joins; the logs are in %s%n", begin, leader, joiner, work);
+        Set<Long> epochs = new TreeSet<>();
+        int joins = 0;
+        long written;
+        double busy;
+        try (ZooKeeper client = connect(follower);
+                ProcessorHog hog = new ProcessorHog();
+                RandomWrites writes = new RandomWrites(client, ZNODES, BYTES)) {
+            epochs.add(epoch(follower));
+            while (Instant.now().isBefore(begin.plus(TIME)) && writes.epochs().size() <= 1) {
+                joinWithEmptyVolume(joiner, steady);
+                System.out.printf("%s: join %d, %,d writes%n", Instant.now(), ++joins, writes.acknowledged());
+            }
+            epochs.add(epoch(follower));
+            epochs.addAll(writes.epochs());
+            written = writes.acknowledged();
+            busy = hog.busyPercent();
+        }
+        Duration took = Duration.between(begin, Instant.now());
+        MatchResult pause = longestGcPause(gcLogged);
+        double full = Math.min(livePercent(leader), livePercent(follower));
+        int complete = snapshots.size() - snapshotsBefore - steady.size(); // the last of each may not be
+
+        System.out.printf(
+                Locale.ROOT,
+                "%d elections in %d s: processors %.1f %% busy, heaps of %d MiB %.0f %% full of live objects, %,d znodes of 1 KiB,"
+                        + " %,d writes, %d snapshots, %d joins with an empty volume; longest GC pause %s ms (%s)%n",
+                epochs.size() - 1,
+                took.toSeconds(),
+                busy,
+                HEAP_MIB,
+                full,
+                ZNODES,
+                written,
+                complete,
+                joins,
+                pause.group(2),
+                pause.group(1));
+        SoftAssertions checks = new SoftAssertions();
+        checks.assertThat(epochs).as("epochs").hasSize(1);
+        checks.assertThat(busy).as("percent of processor time used").isGreaterThan(95);
+        checks.assertThat(full).as("percent of the heap that is live").isGreaterThan(FULL_PERCENT - 5.0);
+        checks.assertThat(complete).as("snapshots").isGreaterThanOrEqualTo(steady.size());
+        checks.assertThat(joins).as("joins").isGreaterThan(1);
+        checks.assertAll();
+    }
+
+    /** Adds larger znodes until the heap is full enough. They are small beside the heap, as the commit log keeps 500. */
+    private void fill() throws Exception {
+        try (ZooKeeper client = connect(0)) {
+            Znodes.create(client, ZNODES, BYTES);
+        }
+        int bytes = (int) (HEAP_BYTES >> 16);
+        RandomData data = new RandomData(bytes);
+        for (double live = livePercent(0); live < FULL_PERCENT - 1; live = livePercent(0)) {
+            long missing = (long) ((FULL_PERCENT - live) / 100 * HEAP_BYTES * 0.7); // each takes more than its data
+            awaitAll();
+            try (ZooKeeper client = connect(0)) {
+                for (long added = 0; added < missing; added += bytes) {
+                    client.create(
+                            "/ballast", data.next(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+                }
+                Znodes.displaceCommitLog(client, BYTES);
+            }
+            for (int ordinal = 0; ordinal < SERVERS; ordinal++) {
+                commands.purgeMember(ordinal);
+            }
+        }
+    }
+
+    private void joinWithEmptyVolume(int joiner, List<Integer> steady) throws Exception {
+        servers.get(joiner).process().destroyForcibly().waitFor();
+        commands.emptyMember(joiner);
+        servers.set(joiner, start(joiner));
+        await("the member with an empty volume follows")
+                .atMost(JOIN)
+                .pollInterval(Duration.ofSeconds(1))
+                .failFast("a member has ended", () -> servers.stream()
+                        .anyMatch(server -> !server.process().isAlive()))
+                .until(() -> {
+                    noteSnapshots(steady);
+                    return servers.get(joiner).srvr().contains("Mode: follower");
+                });
+    }
+
+    /** Also deletes the old ones, which would fill the disk. */
+    private void noteSnapshots(List<Integer> members) throws IOException {
+        for (int ordinal : members) {
+            if (snapshots.addAll(commands.snapshotsOfMember(ordinal))) {
+                commands.purgeMember(ordinal);
+            }
+        }
+    }
+
+    private Server start(int ordinal) throws IOException {
+        return Server.start(
+                commands.member(SUBNET, ordinal, "-Xlog:gc:file=%s:utctime:filecount=0".formatted(gcFile(ordinal))),
+                Commands.address(SUBNET, ordinal),
+                work.resolve("member-%d.log".formatted(ordinal)));
+    }
+
+    private void awaitAll() throws IOException {
+        for (Server server : servers) {
+            server.millisUntilServing(JOIN);
+        }
+    }
+
+    private List<Integer> withMode(String mode) {
+        return await("the members tell who is " + mode)
+                .atMost(JOIN)
+                .until(
+                        () -> IntStream.range(0, SERVERS)
+                                .filter(ordinal -> servers.get(ordinal).srvr().contains("Mode: " + mode))
+                                .boxed()
+                                .toList(),
+                        found -> found.size() == (mode.equals("leader") ? 1 : SERVERS - 1));
+    }
+
+    private static ZooKeeper connect(int ordinal) throws IOException, InterruptedException {
+        return Members.connect(Commands.address(SUBNET, ordinal) + ":" + Members.CLIENTS, new ZKClientConfig());
+    }
+
+    private static long epoch(int ordinal) throws Exception {
+        try (ZooKeeper client = connect(ordinal)) {
+            return ZxidUtils.getEpochFromZxid(
+                    client.setData("/", new byte[0], -1).getMzxid());
+        }
+    }
+
+    private double livePercent(int ordinal) throws IOException {
+        return 100.0 * servers.get(ordinal).liveHeapBytes() / HEAP_BYTES;
+    }
+
+    private Path gcFile(int ordinal) {
+        return work.resolve("gc-%d.log".formatted(ordinal));
+    }
+
+    private String gcLog(int ordinal) throws IOException {
+        return Files.readString(gcFile(ordinal));
+    }
+
+    /** @param from where to begin in the log of each member */
+    private MatchResult longestGcPause(Map<Integer, Integer> from) throws IOException {
+        List<MatchResult> pauses = new ArrayList<>();
+        for (Map.Entry<Integer, Integer> member : from.entrySet()) {
+            GC_PAUSE.matcher(gcLog(member.getKey()).substring(member.getValue()))
+                    .results()
+                    .forEach(pauses::add);
+        }
+        return Collections.max(pauses, Comparator.comparingDouble(pause -> Double.parseDouble(pause.group(2))));
+    }
+}

@@ -79,14 +79,15 @@ public final class HandoverBench {
     }
 
     private List<Event> runWithTls() throws Exception {
-        Members.Material material = new Members.Material(214, work);
-        ClientFiles keys = ClientFiles.write(work.resolve("keys"), material.replace(), material.authority());
+        Members.Material plain = new Members.Material(213, work.resolve("plain"));
+        Members.Material members = new Members.Material(214, work.resolve("members"));
+        ClientFiles keys = ClientFiles.write(work.resolve("keys"), plain.replace(), plain.authority());
         return compare(
-                new Ensemble(213, (subnet, ordinal) -> commands.withTls(subnet, ordinal, keys), Optional.of(material)),
+                new Ensemble(213, (subnet, ordinal) -> commands.withTls(subnet, ordinal, keys), Optional.of(plain)),
                 new Ensemble(
                         214,
-                        (subnet, ordinal) -> commands.member(subnet, ordinal, material.environment()),
-                        Optional.of(material)));
+                        (subnet, ordinal) -> commands.member(subnet, ordinal, members.environment()),
+                        Optional.of(members)));
     }
 
     private List<Event> compare(Ensemble plain, Ensemble members) throws Exception {

@@ -46,6 +46,8 @@ final class NoFalseElectionsST {
     private static final int FULL_PERCENT = Integer.getInteger("elections.heap.percent", 85); // of live objects
     private static final long HEAP_BYTES = (long) HEAP_MIB << 20;
     private static final int BYTES = 1024;
+    private static final int BESIDE_DATA = 500; // bytes of a znode in the heap, at most
+    private static final int AT_ONCE = 50; // creates
     private static final int SERVERS = 3;
     private static final int SUBNET = 229;
     private static final Duration JOIN = Duration.ofMinutes(10);
@@ -145,12 +147,20 @@ final class NoFalseElectionsST {
         int bytes = (int) (HEAP_BYTES >> 16);
         RandomData data = new RandomData(bytes);
         for (double live = livePercent(0); live < FULL_PERCENT - 1; live = livePercent(0)) {
-            long missing = (long) ((FULL_PERCENT - live) / 100 * HEAP_BYTES * 0.7); // each takes more than its data
+            long missing = (long) ((FULL_PERCENT - live) / 100 * HEAP_BYTES) / (bytes + BESIDE_DATA);
             awaitAll();
             try (ZooKeeper client = connect(0)) {
-                for (long added = 0; added < missing; added += bytes) {
+                for (long added = 1; added <= missing; added++) {
                     client.create(
-                            "/ballast", data.next(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+                            "/ballast",
+                            data.next(),
+                            ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                            CreateMode.PERSISTENT_SEQUENTIAL,
+                            (_, _, _, _) -> {},
+                            null);
+                    if (added % AT_ONCE == 0) {
+                        client.exists("/", false); // is answered after them
+                    }
                 }
                 Znodes.displaceCommitLog(client, BYTES);
             }

@@ -14,6 +14,7 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Role;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -142,8 +143,16 @@ final class ReplacePlan {
                 old.uid(),
                 deadNode,
                 deadNode.isPresent() ? facts.addresses() : List.of(),
-                keeps ? List.of() : facts.database().stream().map(Volume::claim).toList(),
+                keeps ? List.of() : claims(places),
                 consequences);
+    }
+
+    /** A claim that no node can use goes last, so that a run after an interruption still finds the reason to delete both. */
+    private List<String> claims(List<Tree> places) {
+        return facts.database().stream()
+                .sorted(Comparator.comparing(volume -> places.stream().noneMatch(volume::isUsableOn)))
+                .map(Volume::claim)
+                .toList();
     }
 
     private String keeping(String node) {

@@ -194,7 +194,7 @@ final class DeadNodeTest {
         volume("datadir", LOCAL);
         cluster.put(HERE + "pods/" + POD, "metadata: {name: %s, uid: waiting}".formatted(POD));
         assertThat(replace().exitCode()).isZero();
-        assertThat(deleted()).containsAll(CLAIMS);
+        assertThat(deleted()).containsExactly(CLAIMS.getLast(), CLAIMS.getFirst(), "DELETE " + POD);
     }
 
     @Test

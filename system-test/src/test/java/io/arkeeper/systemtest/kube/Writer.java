@@ -77,6 +77,8 @@ final class Writer implements AutoCloseable {
                         "--",
                         "/opt/java/bin/java",
                         "@/opt/arkeeper/client.args",
+                        "-Xlog:disable",
+                        "-Xlog:all=warning:stderr", // not between the answers
                         "io.arkeeper.member.client.LineClient",
                         servers)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

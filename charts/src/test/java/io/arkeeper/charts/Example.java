@@ -29,6 +29,7 @@ record Example(String value, String before, String values, List<String> differen
     static final String CLAIM = STATEFUL_SET + "spec.volumeClaimTemplates[0].spec.";
     static final String CLIENT_SERVICE = "Service/myzk-zookeeper ";
     static final String HEADLESS_SERVICE = "Service/myzk-zookeeper-headless ";
+    static final String PEERS_SERVICE = "Service/myzk-zookeeper-peers ";
     static final String BUDGET = "PodDisruptionBudget/myzk-zookeeper ";
     static final String CONFIG = "ConfigMap/myzk-zookeeper ";
     static final String TEST = "Pod/myzk-zookeeper-test ";

@@ -58,7 +58,7 @@ final class ObjectValues {
                         "peersService.enabled",
                         "peersService: {enabled: false}",
                         removed("service-peers.yaml"),
-                        "Role/myzk-zookeeper rules[1]: {\"apiGroups\":[\"\"],\"resourceNames\":[\"myzk-zookeeper-peers\"],\"resources\":[\"services\"],\"verbs\":[\"get\"]} -> absent"),
+                        "Role/myzk-zookeeper rules[1]: {\"apiGroups\":[\"\"],\"resources\":[\"services\"],\"resourceNames\":[\"myzk-zookeeper-peers\"],\"verbs\":[\"get\"]} -> absent"),
                 example(
                         "rbac.events",
                         "rbac: {events: true}",
@@ -191,7 +191,7 @@ final class ObjectValues {
                 example(
                         "merge.peersService",
                         "merge: {peersService: {metadata: {labels: {team: search}}}}",
-                        "Service/myzk-zookeeper-peers metadata.labels.team: absent -> search"),
+                        Example.PEERS_SERVICE + "metadata.labels.team: absent -> search"),
                 example(
                                 "merge.externalService",
                                 "{servers: 1, externalAccess: {type: NodePort}, merge: {externalService: {spec: {ports: []}}}}",

@@ -29,11 +29,12 @@ final class PodValues {
                                         "ServiceAccount",
                                         "StatefulSet")
                                 .map(kind -> kind + "/myzk-zookeeper "),
-                        Stream.of(Example.HEADLESS_SERVICE, STATEFUL_SET + "spec.template."))
+                        Stream.of(Example.HEADLESS_SERVICE, Example.PEERS_SERVICE, STATEFUL_SET + "spec.template."))
                 .map(object -> object + "metadata.labels.app: zookeeper -> arkeeper");
         Stream<String> others = Stream.of(
                 Example.CLIENT_SERVICE + "spec.selector.app: zookeeper -> absent",
                 Example.HEADLESS_SERVICE + "spec.selector.app: zookeeper -> absent",
+                Example.PEERS_SERVICE + "spec.selector.app: zookeeper -> absent",
                 TEST + "metadata.labels[app.kubernetes.io/name]: zookeeper -> arkeeper-test");
         return String.join("\n", Stream.concat(labels, others).toList());
     }

@@ -147,6 +147,7 @@ class ValuesTest {
                         "httpPort",
                         "httpPort: 18080",
                         HEADLESS_SERVICE + "spec.ports[3].port: 8080 -> 18080",
+                        Example.PEERS_SERVICE + "spec.ports[0].port: 8080 -> 18080",
                         CONTAINER + "ports[3].containerPort: 8080 -> 18080",
                         configured("httpPort", "8080", "18080")),
                 example("controlPort", "controlPort: 18081", configured("controlPort", "8081", "18081")),

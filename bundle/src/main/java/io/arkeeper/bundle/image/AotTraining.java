@@ -63,7 +63,8 @@ public final class AotTraining {
                         ThreadLocalRandom.current().nextInt(256));
         StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
         for (int ordinal = 0; ordinal < SERVERS; ordinal++) {
-            hosts.append("%s.%d zk-%d.zk.training.svc.cluster.local%n".formatted(network, ordinal + 1, ordinal));
+            hosts.append("%s.%d zk-%d.zk.training.svc.cluster.local zk-peers.training.svc.cluster.local%n"
+                    .formatted(network, ordinal + 1, ordinal));
         }
         Files.writeString(work.resolve("hosts"), hosts);
         MemberConfigFiles.write(Files.createDirectory(work.resolve("config")), SERVERS, TICK_TIME_MS);

@@ -73,7 +73,9 @@ final class TrainingApi implements AutoCloseable {
                 out.write(statefulSet);
             }
         }
-        requested.countDown();
+        if (exchange.getRequestURI().getPath().contains("/statefulsets/")) {
+            requested.countDown();
+        }
     }
 
     /** The environment variables that Kubernetes sets in a pod. */

@@ -162,7 +162,7 @@ final class ReplacePlan {
                 ? ("The member keeps its data. Its volume is attached to %s, and Kubernetes detaches it after 6 minutes; at once after"
                                 + " `%s`, which is safe only if the node is off. --new-volume does not wait, and gives up that copy of the data.")
                         .formatted(node, OUT_OF_SERVICE.formatted(node))
-                : "The member keeps its data, unless the old pod still locks the volume. Then %s is deleted with its data, and the leader sends a full copy."
+                : "The member keeps its data, unless the old pod still locks the volume. Then the command deletes %s with the data, and the leader sends a full copy."
                         .formatted(facts.database().stream().map(Volume::claim).collect(Collectors.joining(" and ")));
     }
 

@@ -120,7 +120,14 @@ final class DeadNodeIT {
             String node = node(namespace, SET + "-1");
             FaultsIT.power("DOWN", node);
             try {
-                until(() -> !FaultsIT.isNodeReady(cluster, node));
+                until(() -> !served(namespace).contains(SET + "-1"));
+                String leader = served(namespace).stream()
+                        .filter(pod -> report(namespace, pod).contains("\"role\":\"leader\""))
+                        .findFirst()
+                        .orElseThrow();
+                namespace.kubectl("delete", "pod", leader); // the mark must not depend on the process that made it
+                until(() -> !FaultsIT.isNodeReady(cluster, node)
+                        && served(namespace).size() == 2);
                 Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);
                 assertThat(arkeeper.run("status").output()).contains("its node %s is not ready since".formatted(node));
                 Program.Ended refused = arkeeper.run("member", "replace", "--yes", "1");
@@ -130,7 +137,7 @@ final class DeadNodeIT {
                 FaultsIT.power("UP", node);
             }
             until(() -> served(namespace).size() == 3);
-            assertThat(namespace.pods(RELEASE)).isEqualTo(before);
+            assertThat(namespace.pods(RELEASE)).containsEntry(SET + "-1", before.get(SET + "-1"));
         }
     }
 

@@ -46,13 +46,15 @@ final class PeersServiceIT {
     @Test
     void aFormerClusterIpIsCorrectedByTheApiServer() {
         try (Namespace namespace = cluster.namespace("peers-again")) {
+            namespace.kubectl("create", "service", "clusterip", "former", "--tcp=8080");
             String name = "%s-peers.%s.svc.cluster.local".formatted(SET, namespace.name());
             namespace.install(
                     RELEASE,
                     SMALL,
                     NO_NAMES,
                     "antiAffinity: soft",
-                    "hostAliases: [{ip: 127.0.0.1, hostnames: [%s]}]".formatted(name));
+                    "hostAliases: [{ip: '%s', hostnames: [%s]}]"
+                            .formatted(namespace.field("service/former", ".spec.clusterIP"), name));
             assertFound(namespace);
         }
     }

@@ -46,7 +46,7 @@ final class NoFalseElectionsST {
     private static final int FULL_PERCENT = Integer.getInteger("elections.heap.percent", 85); // of live objects
     private static final long HEAP_BYTES = (long) HEAP_MIB << 20;
     private static final int BYTES = 1024;
-    private static final int BESIDE_DATA = 500; // bytes of a znode in the heap, at most
+    private static final double STEP = 0.75; // of what is missing, because a znode takes more than its data
     private static final int AT_ONCE = 50; // creates
     private static final int SERVERS = 3;
     private static final int SUBNET = 229;
@@ -143,16 +143,18 @@ final class NoFalseElectionsST {
     private void fill() throws Exception {
         try (ZooKeeper client = connect(0)) {
             Znodes.create(client, ZNODES, BYTES);
+            client.create("/ballast", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            writeSome(client);
         }
         int bytes = (int) (HEAP_BYTES >> 16);
         RandomData data = new RandomData(bytes);
         for (double live = livePercent(0); live < FULL_PERCENT - 1; live = livePercent(0)) {
-            long missing = (long) ((FULL_PERCENT - live) / 100 * HEAP_BYTES) / (bytes + BESIDE_DATA);
+            long missing = (long) ((FULL_PERCENT - live) / 100 * HEAP_BYTES * STEP / bytes);
             awaitAll();
             try (ZooKeeper client = connect(0)) {
                 for (long added = 1; added <= missing; added++) {
                     client.create(
-                            "/ballast",
+                            "/ballast/",
                             data.next(),
                             ZooDefs.Ids.OPEN_ACL_UNSAFE,
                             CreateMode.PERSISTENT_SEQUENTIAL,
@@ -162,11 +164,18 @@ final class NoFalseElectionsST {
                         client.exists("/", false); // is answered after them
                     }
                 }
-                Znodes.displaceCommitLog(client, BYTES);
+                writeSome(client);
             }
             for (int ordinal = 0; ordinal < SERVERS; ordinal++) {
                 commands.purgeMember(ordinal);
             }
+        }
+    }
+
+    /** The heap then has what the load needs, and the commit log has no large znodes. */
+    private static void writeSome(ZooKeeper client) throws InterruptedException {
+        try (RandomWrites writes = new RandomWrites(client, ZNODES, BYTES)) {
+            await("writes are acknowledged").atMost(JOIN).until(() -> writes.acknowledged() > 1_000);
         }
     }
 

@@ -25,11 +25,6 @@ public final class Znodes {
                             Op.create(path(number), data.next(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                     .toList());
         }
-        displaceCommitLog(client, bytes);
-    }
-
-    static void displaceCommitLog(ZooKeeper client, int bytes) throws KeeperException, InterruptedException {
-        RandomData data = new RandomData(bytes);
         for (int write = 0; write <= COMMIT_LOG_COUNT; write++) {
             client.setData(path(0), data.next(), -1);
         }

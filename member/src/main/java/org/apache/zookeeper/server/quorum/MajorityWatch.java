@@ -1,8 +1,10 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.Loop;
+import io.arkeeper.member.failover.FullHeap;
 import io.arkeeper.member.failover.HeardFollowers;
 import io.arkeeper.member.failover.Heartbeat;
+import io.arkeeper.member.failover.Promise;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,7 +34,8 @@ final class MajorityWatch implements AutoCloseable {
     private final HeardFollowers followers;
     private final Loop beating; // a thread of its own, because the configuration's lock can be held for long
     private final Loop listening;
-    private volatile boolean hadMajority;
+    private final Promise promise;
+    private final FullHeap fullHeap = FullHeap.ofProcess();
     private long lookedNanos;
     private int tick = -1;
     private long tickedNanos;
@@ -43,6 +46,7 @@ final class MajorityWatch implements AutoCloseable {
         this.leader = leader;
         this.stepDown = stepDown;
         this.limit = peer.silenceLimit();
+        this.promise = new Promise(limit, peer.syncTime());
         Duration period = limit.dividedBy(Heartbeat.PER_LIMIT);
         this.followers = new HeardFollowers(limit, period);
         this.beating = new Loop("heartbeat", period, this::beat);
@@ -61,10 +65,12 @@ final class MajorityWatch implements AutoCloseable {
         if (isStuck()) {
             return;
         }
-        byte[] promise = new Heartbeat(Optional.of(limit).filter(_ -> stepsDown()), peer.holdsConnections()).bytes();
+        Optional<Duration> stepsDownAfter =
+                peer.failover().detectSilence() ? promise.make(fullHeap.getAsBoolean()) : Optional.empty();
+        byte[] heartbeat = new Heartbeat(stepsDownAfter, peer.holdsConnections()).bytes();
         leader.getLearners().stream()
                 .filter(learner -> learner.packetsReceived.get() > 0) // counted from the end of its synchronization
-                .forEach(learner -> learner.queuePacket(new QuorumPacket(Leader.PING, 0, promise, null)));
+                .forEach(learner -> learner.queuePacket(new QuorumPacket(Leader.PING, 0, heartbeat, null)));
     }
 
     /** Heartbeats must not keep followers with a leader whose own loop has stopped. */
@@ -75,10 +81,6 @@ final class MajorityWatch implements AutoCloseable {
         }
         Duration longest = Collections.max(List.of(peer.syncTime().minus(limit), limit.multipliedBy(2)));
         return System.nanoTime() - tickedNanos > longest.toNanos();
-    }
-
-    private boolean stepsDown() {
-        return hadMajority && peer.failover().detectSilence();
     }
 
     private void listen() {
@@ -99,8 +101,8 @@ final class MajorityWatch implements AutoCloseable {
         lookedNanos = now;
         Set<Long> heard = followers.heard();
         if (isMajority(heard)) {
-            hadMajority = true;
-        } else if (stepsDown()) {
+            promise.heardMajority();
+        } else if (promise.binds()) {
             serving.stream()
                     .filter(learner -> !heard.contains(learner.getSid()))
                     .forEach(MajorityWatch::resetWhenClosed);

@@ -1,0 +1,49 @@
+package io.arkeeper.member.failover;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * After how much silence a leader says that it steps down, and whether it must.
+ *
+ * <p>Followers act on the last promise that has reached them. So the short one binds the leader until it has heard its
+ * majority for a while after it last made it.
+ */
+public final class Promise {
+
+    private static final int BINDS_FOR = 2 * Heartbeat.PER_LIMIT; // looks
+
+    private final Duration limit;
+    private final Duration syncTime;
+    private boolean hadMajority;
+    private int looksSinceShort = BINDS_FOR;
+
+    /** @param syncTime after which ZooKeeper's own leader steps down */
+    public Promise(Duration limit, Duration syncTime) {
+        this.limit = limit;
+        this.syncTime = syncTime;
+    }
+
+    /** For the next heartbeat; empty until a majority was heard. */
+    public synchronized Optional<Duration> make(boolean expectsPauses) {
+        if (!hadMajority) {
+            return Optional.empty();
+        }
+        if (expectsPauses) {
+            return Optional.of(syncTime);
+        }
+        looksSinceShort = 0;
+        return Optional.of(limit);
+    }
+
+    /** Called as often as heartbeats are sent, while a majority was heard within the limit. */
+    public synchronized void heardMajority() {
+        hadMajority = true;
+        looksSinceShort = Math.min(looksSinceShort + 1, BINDS_FOR);
+    }
+
+    /** Whether the leader must step down if it has heard no majority within the limit. */
+    public synchronized boolean binds() {
+        return looksSinceShort < BINDS_FOR;
+    }
+}

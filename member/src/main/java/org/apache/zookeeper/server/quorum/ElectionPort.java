@@ -56,9 +56,28 @@ final class ElectionPort extends QuorumCnxManager {
 
     /** Repeats a recent call that led to no connection, because the server has another address now. */
     void callAgain(long sid) {
+        closeIfElsewhere(sid);
         Long last = calledAt.get(sid);
         if (last != null && System.nanoTime() - last < RECENTLY.toNanos() && !shutdown) {
             connectOne(sid);
+        }
+    }
+
+    /**
+     * A member that was cut off has not heard the end of a connection to a pod that was deleted meanwhile. TCP retries for
+     * a quarter of an hour, and ZooKeeper opens no second connection.
+     */
+    private void closeIfElsewhere(long sid) {
+        SendWorker sender = senderWorkerMap.get(sid);
+        if (sender != null && peer.getPeerState() == QuorumPeer.ServerState.LOOKING) {
+            peer.recreateSocketAddresses(sid);
+            QuorumPeer.QuorumServer server = peer.getView().get(sid);
+            if (server != null
+                    && !sender.sock
+                            .getInetAddress()
+                            .equals(server.electionAddr.getOne().getAddress())) {
+                sender.finish();
+            }
         }
     }
 

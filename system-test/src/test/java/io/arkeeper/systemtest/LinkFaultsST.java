@@ -8,6 +8,8 @@ import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +79,24 @@ final class LinkFaultsST {
 
         everythingIsBackAndThere();
         assertThat(ensemble.leader()).isEqualTo(next);
+    }
+
+    @Test
+    @Tag("long")
+    void aMemberThatWasCutOffWhileTheOthersGotNewAddressesRejoins() throws Exception {
+        String apart = ensemble.pod(0); // the others call it, and it does not call them
+        network.cut(Link.split(Set.of(0), SERVERS));
+        for (String pod : List.of(ensemble.pod(1), ensemble.pod(2))) {
+            ensemble.stop(pod);
+            ensemble.pods().move(pod, network.address(ordinal(pod), 1));
+            ensemble.pods().start(pod);
+        }
+        ensemble.leaderOtherThan(apart);
+        await().pollDelay(Duration.ofSeconds(5)).until(() -> true); // the last calls of their election have failed
+
+        network.restore();
+
+        ensemble.awaitRole(apart, "follower");
     }
 
     @Test

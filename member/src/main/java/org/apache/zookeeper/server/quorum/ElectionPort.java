@@ -6,7 +6,9 @@ import io.arkeeper.member.admission.Notifications;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,7 @@ final class ElectionPort extends QuorumCnxManager {
 
     private final GuardedPeer peer;
     private final ConnectionFilter filter;
+    private final Map<SendWorker, Long> silentSince = new HashMap<>(); // used by the thread that reads votes
     private final CounterSet refused = GuardedPeer.refused();
     private final Map<Long, InetSocketAddress> calling = new ConcurrentHashMap<>();
     private final Set<Long> callingTwice = ConcurrentHashMap.newKeySet();
@@ -56,28 +59,9 @@ final class ElectionPort extends QuorumCnxManager {
 
     /** Repeats a recent call that led to no connection, because the server has another address now. */
     void callAgain(long sid) {
-        closeIfElsewhere(sid);
         Long last = calledAt.get(sid);
         if (last != null && System.nanoTime() - last < RECENTLY.toNanos() && !shutdown) {
             connectOne(sid);
-        }
-    }
-
-    /**
-     * A member that was cut off has not heard the end of a connection to a pod that was deleted meanwhile. TCP retries for
-     * a quarter of an hour, and ZooKeeper opens no second connection.
-     */
-    private void closeIfElsewhere(long sid) {
-        SendWorker sender = senderWorkerMap.get(sid);
-        if (sender != null && peer.getPeerState() == QuorumPeer.ServerState.LOOKING) {
-            peer.recreateSocketAddresses(sid);
-            QuorumPeer.QuorumServer server = peer.getView().get(sid);
-            if (server != null
-                    && !sender.sock
-                            .getInetAddress()
-                            .equals(server.electionAddr.getOne().getAddress())) {
-                sender.finish();
-            }
         }
     }
 
@@ -140,6 +124,7 @@ final class ElectionPort extends QuorumCnxManager {
     @Override
     public Message pollRecvQueue(long timeout, TimeUnit unit) throws InterruptedException {
         Message message = super.pollRecvQueue(timeout, unit);
+        closeSilent(Optional.ofNullable(message).map(heard -> heard.sid));
         if (message == null) {
             return null;
         }
@@ -156,6 +141,28 @@ final class ElectionPort extends QuorumCnxManager {
         }
         peer.hear(message.sid, Notifications.vote(message.buffer));
         return message;
+    }
+
+    /**
+     * A voter answers a server that looks for a leader, or sends its own votes. If it does neither, its pod may have been
+     * deleted while this one was cut off. TCP retries for a quarter of an hour, and ZooKeeper opens no second connection.
+     */
+    private void closeSilent(Optional<Long> heard) {
+        if (peer.getPeerState() != QuorumPeer.ServerState.LOOKING) {
+            silentSince.clear();
+            return;
+        }
+        long now = System.nanoTime();
+        heard.map(senderWorkerMap::get).ifPresent(silentSince::remove);
+        silentSince.keySet().retainAll(senderWorkerMap.values());
+        for (long voter : peer.getCurrentAndNextConfigVoters()) {
+            SendWorker connection = senderWorkerMap.get(voter);
+            if (connection != null
+                    && now - silentSince.computeIfAbsent(connection, _ -> now)
+                            > peer.syncTime().toNanos()) {
+                connection.finish();
+            }
+        }
     }
 
     @Override

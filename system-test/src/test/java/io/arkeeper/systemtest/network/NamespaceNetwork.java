@@ -120,9 +120,9 @@ public final class NamespaceNetwork implements PodNetwork, AutoCloseable {
         return host(20 + 10 * number + ordinal);
     }
 
-    /** An address in 198.18.0.0/15, which is reserved for network tests. */
+    /** An address in 198.18.0.0/15, which is reserved for network tests; above those of a test cluster's pods. */
     private String host(int last) {
-        return "198.18.%d.%d".formatted(maker % 256, last);
+        return "198.18.%d.%d".formatted(128 + maker % 128, last);
     }
 
     private String outside() {

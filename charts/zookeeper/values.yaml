@@ -507,7 +507,7 @@ rbac:
   # that gets or gives up a vote. A change restarts the members one at a time.
   events: false
   # -- Whether the leader takes a member that most voters cannot reach, as on a dead node, out of the client Service within
-  # seconds. Members may then patch the status of the release's pods, and whoever installs needs that permission too; the
+  # seconds. Members may then patch the status of the release's pods, and the installing user needs that permission too; the
   # role admin lacks it. A change restarts the members one at a time.
   markUnreachable: false
 

@@ -76,7 +76,7 @@ final class PodFenceTest {
 
     @Test
     void aDamagedLineIsSkipped() throws IOException {
-        Files.writeString(volume.resolve("replaced-pods"), "nonsense\n192.0.2.9\n192.0.2.1 1970-01-01T00:00:00Z\n");
+        Files.writeString(volume.resolve("replaced-pods"), "invalid\n192.0.2.9\n192.0.2.1 1970-01-01T00:00:00Z\n");
         assertThat(start().test(OLD)).isTrue();
     }
 }

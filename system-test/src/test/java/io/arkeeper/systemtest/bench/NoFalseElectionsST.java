@@ -217,7 +217,7 @@ final class NoFalseElectionsST {
     }
 
     private List<Integer> withMode(String mode) {
-        return await("the members tell who is " + mode)
+        return await("a member has the mode " + mode)
                 .atMost(JOIN)
                 .until(
                         () -> IntStream.range(0, SERVERS)

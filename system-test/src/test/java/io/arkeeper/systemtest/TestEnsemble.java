@@ -80,9 +80,21 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     private TestEnsemble start() {
-        pods.start();
-        awaitReady();
-        return this;
+        return startedBy(() -> {
+            pods.start();
+            awaitReady();
+        });
+    }
+
+    /** No test can close an ensemble whose start failed, and its members would hold the ports of the next tests. */
+    private TestEnsemble startedBy(Runnable steps) {
+        try {
+            steps.run();
+            return this;
+        } catch (RuntimeException | AssertionError e) {
+            pods.close();
+            throw e;
+        }
     }
 
     /** The same with the usual values. */
@@ -111,9 +123,10 @@ public final class TestEnsemble implements AutoCloseable {
         TestEnsemble ensemble = of(root, release);
         ensemble.scale(servers);
         volumes.ifPresent(ensemble::mount);
-        ensemble.names().subList(0, servers).forEach(ensemble.pods::start);
-        ensemble.awaitReady(servers);
-        return ensemble;
+        return ensemble.startedBy(() -> {
+            ensemble.names().subList(0, servers).forEach(ensemble.pods::start);
+            ensemble.awaitReady(servers);
+        });
     }
 
     private void mount(SmallVolumes volumes) {

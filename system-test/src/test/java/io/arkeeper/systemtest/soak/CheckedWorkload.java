@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -31,7 +32,6 @@ public final class CheckedWorkload {
     private static final List<Duration> WATCH_PAUSES =
             List.of(Duration.ofMillis(300), Duration.ofSeconds(5)); // 5 s: it pings
     private static final Duration CALM = Duration.ofSeconds(90);
-    private static final int SYNC_SECONDS = 20;
 
     private final String root;
     private final long seed;
@@ -117,21 +117,32 @@ public final class CheckedWorkload {
     List<String> violations(Map<String, String> members, List<Period> doubts, List<Freeze> freezes) throws Exception {
         List<String> violations = new ArrayList<>(surprises());
         for (Map.Entry<String, String> member : members.entrySet()) {
-            violations.addAll(lastLook(member.getKey(), member.getValue()));
+            violations.addAll(inOneConnection(() -> lastLook(member.getKey(), member.getValue())));
         }
         RegisterCheck.Result registers = RegisterCheck.of(history.registers(), doubts);
         excused = registers.excused();
         violations.addAll(registers.violations());
         violations.addAll(SequenceCheck.violations(history.sequences()));
-        try (ZooKeeper client = TestEnsemble.connect(String.join(",", members.values()))) {
-            WatchCheck.Result watched = WatchCheck.of(ChangeClient.committed(client, root), history.watchingSessions());
-            watches = watched.counts();
-            violations.addAll(watched.violations());
-        }
+        List<Change> committed = inOneConnection(() -> {
+            try (ZooKeeper client = TestEnsemble.connect(String.join(",", members.values()))) {
+                return ChangeClient.committed(client, root);
+            }
+        });
+        WatchCheck.Result watched = WatchCheck.of(committed, history.watchingSessions());
+        watches = watched.counts();
+        violations.addAll(watched.violations());
         LockCheck.Result locked = LockCheck.of(history.holds(), history.fencedWrites(), freezes);
         locks = locked.counts();
         violations.addAll(locked.violations());
         return violations;
+    }
+
+    /** Reads again after a lost connection: a member restarts if the last writes have filled its volume. */
+    private static <T> T inOneConnection(Callable<T> reading) {
+        return await("the final state is read")
+                .atMost(CALM.plus(EphemeralCheck.ALLOWED))
+                .ignoreException(KeeperException.ConnectionLossException.class)
+                .until(reading, _ -> true);
     }
 
     /** The number of checked operations. Call it after {@code violations}. */
@@ -209,7 +220,7 @@ public final class CheckedWorkload {
             for (String register : WorkloadClient.registers(root)) {
                 Stat stat = new Stat();
                 long invoked = System.nanoTime();
-                sync(client, server);
+                client.sync(root);
                 String value = new String(client.getData(register, false, stat), UTF_8);
                 history.add(RegisterOperation.read(
                         register, Kind.SYNCED_READ, stat.getVersion(), value, invoked, System.nanoTime()));
@@ -235,19 +246,11 @@ public final class CheckedWorkload {
     private Set<String> found(String server) throws Exception {
         Set<String> found = new HashSet<>();
         try (ZooKeeper client = TestEnsemble.connect(server)) {
-            sync(client, server);
+            client.sync(root);
             for (String parent : List.of(root + "/unique", root + "/queue", root + "/alive")) {
                 client.getChildren(parent, false).forEach(child -> found.add(parent + "/" + child));
             }
         }
         return found;
-    }
-
-    private void sync(ZooKeeper client, String server) throws InterruptedException {
-        CountDownLatch synced = new CountDownLatch(1);
-        client.sync(root, (code, path, context) -> synced.countDown(), null);
-        if (!synced.await(SYNC_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException(server + " does not sync");
-        }
     }
 }

@@ -86,6 +86,16 @@ final class FaultInjectionST {
     }
 
     @Test
+    void aMemberThatRestartsAfterTheLastWrite_isCheckedOnceItServes() throws Exception {
+        CheckedWorkload workload = working("/restarted");
+        workload.stop();
+
+        member.pods().delete(member.pod(0));
+
+        assertThat(violations(workload)).isEmpty();
+    }
+
+    @Test
     void eachKindOfTamperingIsReported() throws Exception {
         String root = "/tampered";
         CheckedWorkload workload = working(root);

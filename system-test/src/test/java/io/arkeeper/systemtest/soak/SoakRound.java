@@ -69,6 +69,7 @@ final class SoakRound {
         } finally {
             workload.stop();
         }
+        injector.heal(); // the last writes may have filled a volume, and no member may be left out of the check
         List<String> violations = new ArrayList<>(injector.violations());
         Map<String, String> members =
                 ensemble.running().stream().collect(Collectors.toMap(pod -> pod, ensemble::clientsOf));

@@ -29,6 +29,9 @@ final class FullDiskST {
 
     private static final byte[] DATA = "data".getBytes(UTF_8);
 
+    /** The client library gives its session up by itself if it reaches no server for longer than that. */
+    private static final int LONG_SESSION_MS = 180_000;
+
     @TempDir
     private Path root;
 
@@ -38,7 +41,8 @@ final class FullDiskST {
 
     @BeforeEach
     void threeMembersOnSmallVolumesUnderWrites() throws Exception {
-        ensemble = TestEnsemble.of(root, TestRelease.of(3));
+        ensemble = TestEnsemble.of(
+                root, TestRelease.of(3).with("extraConfig: {maxSessionTimeout: %d}".formatted(LONG_SESSION_MS)));
         for (String pod : ensemble.names()) {
             mount(ensemble.pods().data(pod));
         }
@@ -136,7 +140,7 @@ final class FullDiskST {
     @Test
     @Tag("long")
     void whileAllDisksAreFullNoClientIsServed_andSessionsLast() throws Exception {
-        try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {
+        try (ZooKeeper client = new ZooKeeper(ensemble.clients(), LONG_SESSION_MS, _ -> {})) {
             create(client, "/before", CreateMode.PERSISTENT);
             create(client, "/mine", CreateMode.EPHEMERAL);
             long session = client.getSessionId();

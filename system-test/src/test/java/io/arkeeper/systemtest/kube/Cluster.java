@@ -82,7 +82,9 @@ record Cluster(String helm) {
     /** Such as {@code Helm v4.1.4}. */
     @Override
     public String toString() {
-        return "Helm " + helm("", "version", "--template", "{{.Version}}").strip();
+        List<String> lines =
+                helm("", "version", "--template", "{{.Version}}").lines().toList();
+        return "Helm " + lines.getLast(); // after Helm 3's warnings about the permissions of the kubeconfig
     }
 
     /** Whether Kubernetes is 1.MINOR or newer. */

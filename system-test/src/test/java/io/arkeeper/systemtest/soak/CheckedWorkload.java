@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,7 @@ public final class CheckedWorkload {
     private static final List<Duration> WATCH_PAUSES =
             List.of(Duration.ofMillis(300), Duration.ofSeconds(5)); // 5 s: it pings
     private static final Duration CALM = Duration.ofSeconds(90);
+    private static final int SYNC_SECONDS = 20;
 
     private final String root;
     private final long seed;
@@ -220,7 +223,7 @@ public final class CheckedWorkload {
             for (String register : WorkloadClient.registers(root)) {
                 Stat stat = new Stat();
                 long invoked = System.nanoTime();
-                client.sync(root);
+                sync(client, server);
                 String value = new String(client.getData(register, false, stat), UTF_8);
                 history.add(RegisterOperation.read(
                         register, Kind.SYNCED_READ, stat.getVersion(), value, invoked, System.nanoTime()));
@@ -246,11 +249,23 @@ public final class CheckedWorkload {
     private Set<String> found(String server) throws Exception {
         Set<String> found = new HashSet<>();
         try (ZooKeeper client = TestEnsemble.connect(server)) {
-            client.sync(root);
+            sync(client, server);
             for (String parent : List.of(root + "/unique", root + "/queue", root + "/alive")) {
                 client.getChildren(parent, false).forEach(child -> found.add(parent + "/" + child));
             }
         }
         return found;
+    }
+
+    private void sync(ZooKeeper client, String server) throws KeeperException, InterruptedException {
+        BlockingQueue<KeeperException.Code> answer = new ArrayBlockingQueue<>(1);
+        client.sync(root, (code, path, context) -> answer.add(KeeperException.Code.get(code)), null);
+        KeeperException.Code code = answer.poll(SYNC_SECONDS, TimeUnit.SECONDS);
+        if (code == null) {
+            throw new IllegalStateException(server + " does not sync");
+        }
+        if (code != KeeperException.Code.OK) {
+            throw KeeperException.create(code, root);
+        }
     }
 }

@@ -151,6 +151,22 @@ final class MeasurementsTest {
     }
 
     @Test
+    void allSections_comeFromOneCommitWithoutChanges() throws IOException {
+        List<String> commits = Pattern.compile("<!-- [a-z]+ -->\\n## .+\\n(?:`[^`]+`, commit ([^,]+),)?")
+                .matcher(Files.readString(HOME.resolve("docs/measurements.md")))
+                .results()
+                .map(section -> String.valueOf(section.group(1)))
+                .distinct()
+                .toList();
+
+        assertThat(commits)
+                .as("the commits of the sections; between releases, measure with REPORT=-, which leaves the page alone")
+                .singleElement()
+                .asString()
+                .matches("[0-9a-f]{8,}");
+    }
+
+    @Test
     void eachSection_isLinkedFromAPage() throws IOException {
         StringBuilder pages = new StringBuilder();
         for (Path page : files(".md", "README.md", "SECURITY.md", "docs", "charts/zookeeper")) {

@@ -5,7 +5,7 @@
 
     <groupId>io.arkeeper</groupId>
     <artifactId>arkeeper</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
     <packaging>pom</packaging>
     <name>Arkeeper</name>
     <description>Highly available Apache ZooKeeper on Kubernetes, for places the internet does not reach.</description>
@@ -43,13 +43,13 @@
 
         <version.zookeeper>3.10.0</version.zookeeper>
         <version.slf4j>2.0.17</version.slf4j>
-        <version.logback>1.5.21</version.logback>
-        <version.jackson-jr>2.20.0</version.jackson-jr>
+        <version.logback>1.5.38</version.logback>
+        <version.jackson-jr>2.22.4</version.jackson-jr>
         <version.dropwizard-metrics>4.1.12.1</version.dropwizard-metrics>
-        <version.netty-of-zookeeper>4.1.138.Final</version.netty-of-zookeeper>
+        <version.netty-of-zookeeper>4.1.141.Final</version.netty-of-zookeeper>
         <version.servlet-api>6.0.0</version.servlet-api>
         <version.commons-cli>1.5.0</version.commons-cli>
-        <version.snappy>1.1.10.5</version.snappy>
+        <version.snappy>1.1.10.12</version.snappy>
         <version.httpcore>5.4.4</version.httpcore>
         <version.commons-compress>1.28.0</version.commons-compress>
         <version.maven-artifact>3.9.16</version.maven-artifact>
@@ -57,6 +57,7 @@
         <version.bouncycastle>1.86</version.bouncycastle>
         <version.jline-of-zookeeper>3.30.14</version.jline-of-zookeeper>
         <version.fabric8>8.0.0</version.fabric8>
+        <version.jackson-of-fabric8>3.2.4</version.jackson-of-fabric8>
         <version.helm-java>0.0.21</version.helm-java>
         <version.htm>3.1.1</version.htm>
         <version.uplot>1.6.30</version.uplot>
@@ -205,6 +206,13 @@
                 <groupId>io.fabric8</groupId>
                 <artifactId>kubernetes-httpclient-jdk</artifactId>
                 <version>${version.fabric8}</version>
+            </dependency>
+            <dependency>
+                <groupId>tools.jackson</groupId>
+                <artifactId>jackson-bom</artifactId>
+                <version>${version.jackson-of-fabric8}</version>
+                <type>pom</type>
+                <scope>import</scope>
             </dependency>
             <dependency>
                 <groupId>com.marcnuri.helm-java</groupId>

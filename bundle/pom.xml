@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.arkeeper</groupId>
         <artifactId>arkeeper</artifactId>
-        <version>0.2.0</version>
+        <version>0.3.0</version>
     </parent>
     <artifactId>arkeeper-bundle</artifactId>
     <name>Arkeeper bundle</name>
@@ -34,7 +34,7 @@
                  for linux/amd64 only, where the command runs; the one for all has 7 MB. -->
             <groupId>com.github.luben</groupId>
             <artifactId>zstd-jni</artifactId>
-            <version>1.5.7-9</version>
+            <version>1.5.7-28</version>
             <classifier>linux_amd64</classifier>
         </dependency>
         <dependency>

@@ -9,9 +9,9 @@ metadata:
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/instance: myzk
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "3.10.0-0.2.0"
+    app.kubernetes.io/version: "3.10.0-0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: zookeeper-0.2.0
+    helm.sh/chart: zookeeper-0.3.0
 spec:
   serviceName: myzk-zookeeper-headless
   replicas: 2
@@ -65,7 +65,7 @@ spec:
               app.kubernetes.io/component: observer
       containers:
         - name: zookeeper
-          image: "arkeeper/zookeeper:3.10.0-0.2.0"
+          image: "arkeeper/zookeeper:3.10.0-0.3.0"
           imagePullPolicy: IfNotPresent
           args:
             - -Xms2G
@@ -176,9 +176,9 @@ metadata:
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/instance: myzk
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "3.10.0-0.2.0"
+    app.kubernetes.io/version: "3.10.0-0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: zookeeper-0.2.0
+    helm.sh/chart: zookeeper-0.3.0
 spec:
   maxUnavailable: 1
   selector:

@@ -68,18 +68,18 @@ class ChartPackageTest {
         Tree config = JsonReader.read("config", ChartPackage.read(chart).config());
 
         assertThat(config.requiredText("name")).isEqualTo("zookeeper");
-        assertThat(config.requiredText("version")).isEqualTo("0.2.0");
-        assertThat(config.requiredText("appVersion")).isEqualTo("3.10.0-0.2.0");
+        assertThat(config.requiredText("version")).isEqualTo("0.3.0");
+        assertThat(config.requiredText("appVersion")).isEqualTo("3.10.0-0.3.0");
     }
 
     @Test
     void itHasTheAnnotationsHelmWrites() throws IOException {
         assertThat(ChartPackage.read(chart).annotations(SampleImage.BUILT))
                 .containsEntry("org.opencontainers.image.title", "zookeeper")
-                .containsEntry("org.opencontainers.image.version", "0.2.0")
+                .containsEntry("org.opencontainers.image.version", "0.3.0")
                 .containsEntry("org.opencontainers.image.description", "a sample")
                 .containsEntry("org.opencontainers.image.created", "2026-11-23T00:00:00Z")
-                .containsEntry("images", "- arkeeper/zookeeper:3.10.0-0.2.0");
+                .containsEntry("images", "- arkeeper/zookeeper:3.10.0-0.3.0");
     }
 
     @Test

@@ -23,7 +23,7 @@ abstract class PushFixture {
 
     static final String REPOSITORY = "platform/arkeeper/zookeeper";
     static final String OTHER = "other/zookeeper";
-    static final String TAG = "3.10.0-0.2.0";
+    static final String TAG = "3.10.0-0.3.0";
     private static final RetryPolicy SHORT = new RetryPolicy(
             Duration.ofSeconds(2),
             Duration.ofMillis(300),

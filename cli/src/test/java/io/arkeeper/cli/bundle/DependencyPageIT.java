@@ -36,7 +36,7 @@ final class DependencyPageIT {
             String repository = registry.host() + "/platform/arkeeper/zookeeper";
             String image = "image: \"%s@%s\""
                     .formatted(repository, sample.image().index().digest());
-            String chart = "oci://%s/platform/arkeeper/relocated/zookeeper --version 0.2.0".formatted(registry.host());
+            String chart = "oci://%s/platform/arkeeper/relocated/zookeeper --version 0.3.0".formatted(registry.host());
 
             CliProcess.Ended push =
                     CliProcess.run(List.of(), directory, arguments(commands.getFirst() + " --pull-secret login"));

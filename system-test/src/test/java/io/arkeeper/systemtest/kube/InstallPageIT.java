@@ -36,7 +36,7 @@ final class InstallPageIT {
                 .map(name -> name.replaceFirst("(.*):(.*)", "image: {repository: '$1', tag: '$2'}"))
                 .orElse("");
         Files.writeString(directory.resolve("arkeeper-values.yaml"), SMALL + image);
-        Files.createSymbolicLink(directory.resolve("arkeeper-0.2.0"), CHECKOUT);
+        Files.createSymbolicLink(directory.resolve("arkeeper-0.3.0"), CHECKOUT);
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class BundleBuilder {
         String version = labels.get("io.arkeeper.version");
         String notes = ReleaseNotes.read(request.documents().resolve("CHANGELOG.md"), version);
         List<CommandJava> runtimes =
-                new ArrayList<>(List.of(CommandJava.own(request.image().jdk())));
+                new ArrayList<>(List.of(CommandJava.own(request.image().linker())));
         for (Platform platform : request.image().platforms()) {
             if (!platform.equals(Platform.LINUX_AMD64)) {
                 runtimes.add(CommandJava.debians(request.image(), platform));

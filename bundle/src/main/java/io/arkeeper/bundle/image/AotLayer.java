@@ -17,12 +17,16 @@ final class AotLayer {
 
     private AotLayer() {}
 
-    /** @param layers Java, ZooKeeper and member */
-    static Layer train(List<Layer> layers, BlobDirectory blobs, Instant modified) throws IOException {
+    /** @param layers Java, ZooKeeper and member; with Debian's Java also the base */
+    static Layer train(List<Layer> layers, boolean debiansJava, BlobDirectory blobs, Instant modified)
+            throws IOException {
         Path work = Files.createTempDirectory("arkeeper-aot-");
         try {
             Path root = Files.createDirectory(work.resolve("root"));
             LayerFiles.unpack(layers, blobs, root);
+            if (debiansJava) {
+                useLibrariesOfTheImage(root, Processor.here().orElseThrow());
+            }
             Files.setLastModifiedTime(root, FileTime.from(modified));
             Path aot = work.resolve("member.aot");
             new AotTraining(java(root)).write(aot);
@@ -31,6 +35,18 @@ final class AotLayer {
         } finally {
             Programs.deleteTree(work);
         }
+    }
+
+    /**
+     * Debian's Java needs a newer glibc than a build machine may have, and chroot needs root. The script replaces
+     * {@code bin/java} because the recording JVM starts that file again to write the cache.
+     */
+    private static void useLibrariesOfTheImage(Path root, Processor processor) throws IOException {
+        Path java = root.resolve(JavaRuntime.HOME + "/bin/java");
+        Files.copy(java, java.resolveSibling("java.bin"));
+        Files.writeString(java, CommandJava.starter(processor));
+        Files.copy(root.resolve("usr/" + processor.loader()), java.resolveSibling("ld.so"));
+        Files.createSymbolicLink(root.resolve(JavaRuntime.HOME).resolveSibling("system"), root);
     }
 
     /** The command of the image with paths below {@code root}, without the AOT cache. */

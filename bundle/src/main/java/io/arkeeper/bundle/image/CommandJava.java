@@ -56,7 +56,7 @@ public final class CommandJava {
         Downloads downloads =
                 new Downloads(image, Processor.of(platform), warning -> {}); // the image's build has warned
         return new CommandJava(
-                image.jdk(),
+                image.linker(),
                 platform,
                 Optional.of(downloads.debs(List.of(JavaRuntime.DEBIAN_JDK)).getFirst()),
                 downloads.debs(LIBRARY_PACKAGES));
@@ -97,7 +97,7 @@ public final class CommandJava {
     /** Identifies it in the key of a cache. */
     String identity() throws IOException {
         return new Jlink(jdk).identity()
-                + starter()
+                + starter(Processor.of(platform))
                 + packages().stream().map(PackageRecord::line).collect(Collectors.joining("\n"));
     }
 
@@ -118,7 +118,7 @@ public final class CommandJava {
         new Jlink(jdk).link(modules, Optional.of(modulePath), java);
         Files.move(java.resolve("bin/java"), java.resolve("bin/java.bin"));
         FileTree tree = new FileTree().copyOf(java, folder + "/java");
-        tree.file(folder + "/java/bin/java", Content.of(starter()), 0755);
+        tree.file(folder + "/java/bin/java", Content.of(starter(processor)), 0755);
         String loader = "usr/lib/%s/%s"
                 .formatted(processor.libraries(), Path.of(processor.loader()).getFileName());
         FileTree system = new DebianBase(processor).tree(libraries);
@@ -136,8 +136,8 @@ public final class CommandJava {
         return tree;
     }
 
-    private String starter() throws IOException {
-        return CommandDistribution.script("java")
-                .replace("@LIBRARIES@", Processor.of(platform).libraries());
+    /** The script that takes the place of {@code bin/java}, and starts Debian's Java with Debian's loader. */
+    static String starter(Processor processor) throws IOException {
+        return CommandDistribution.script("java").replace("@LIBRARIES@", processor.libraries());
     }
 }

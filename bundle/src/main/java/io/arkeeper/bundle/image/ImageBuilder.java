@@ -107,6 +107,8 @@ public final class ImageBuilder {
     private PlatformImage build(Platform platform, ImageName name) throws IOException {
         Processor processor = Processor.of(platform);
         boolean own = Processor.here().equals(Optional.of(processor));
+        // Another base may lack the glibc that Debian's Java needs, and its build machine may lack apt.
+        boolean debiansJava = !own || (request.base().isEmpty() && request.jdk().isEmpty());
         Downloads downloads = new Downloads(request, processor, progress::warn);
         LayerFiles files = new LayerFiles(created);
         List<Layer> layers = new ArrayList<>();
@@ -118,17 +120,17 @@ public final class ImageBuilder {
             }
         } else {
             progress.started(platform, "verify Debian packages");
-            List<VerifiedDeb> debs = downloads.debs(DebianBase.packages(!own));
+            List<VerifiedDeb> debs = downloads.debs(DebianBase.packages(debiansJava));
             debs.forEach(deb -> packages.add(deb.record()));
             layers.add(finished(platform, files.write("base", new DebianBase(processor).tree(debs), blobs, true)));
         }
         boolean aot = request.aot() && own;
         progress.started(platform, "link a Java runtime");
-        Optional<VerifiedDeb> debianJdk = own
-                ? Optional.empty()
-                : Optional.of(downloads.debs(List.of(JavaRuntime.DEBIAN_JDK)).getFirst());
+        Optional<VerifiedDeb> debianJdk = debiansJava
+                ? Optional.of(downloads.debs(List.of(JavaRuntime.DEBIAN_JDK)).getFirst())
+                : Optional.empty();
         debianJdk.ifPresent(deb -> packages.add(deb.record()));
-        JavaRuntime runtime = new JavaRuntime(request.jdk(), processor, debianJdk, request.cache(), blobs, created);
+        JavaRuntime runtime = new JavaRuntime(request.linker(), processor, debianJdk, request.cache(), blobs, created);
         String javaVersion = runtime.version();
         Layer java = finished(platform, runtime.layer());
         progress.started(platform, "add ZooKeeper and the member");
@@ -139,7 +141,8 @@ public final class ImageBuilder {
         layers.addAll(List.of(java, zooKeeper, member));
         if (aot) {
             progress.started(platform, "train the AOT cache with three members");
-            layers.add(finished(platform, AotLayer.train(List.of(java, zooKeeper, member), blobs, created)));
+            List<Layer> unpacked = debiansJava ? List.copyOf(layers) : List.of(java, zooKeeper, member);
+            layers.add(finished(platform, AotLayer.train(unpacked, debiansJava, blobs, created)));
         }
         Descriptor manifest = manifest(platform, name, layers);
         return new PlatformImage(platform, manifest, layers, packages, javaVersion);

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param debianKeyring the keys that may sign the indexes
  * @param refresh whether to look for newer packages than the cache has
  * @param aot whether to train an AOT cache; only possible for the platform this program runs on
- * @param jdk a JDK 25 with jlink
+ * @param jdk a JDK 25 to take the runtime for this machine's processor from, instead of Debian's
  * @param created the time of every file and of the image; by default when the member was built
  * @param revision of the source, for the image's labels
  * @param cache where downloads and the Java layer are kept between builds
@@ -36,7 +36,7 @@ public record ImageRequest(
         Path debianKeyring,
         boolean refresh,
         boolean aot,
-        Path jdk,
+        Optional<Path> jdk,
         Optional<Instant> created,
         Optional<String> revision,
         Path cache) {
@@ -47,7 +47,7 @@ public record ImageRequest(
         platforms = platforms.stream().distinct().toList();
     }
 
-    /** An image for amd64 with this machine's JDK and apt settings. */
+    /** An image for amd64 with this machine's apt settings. */
     public static ImageRequest of(Path memberDistribution, Path output, Path cache) {
         return new ImageRequest(
                 memberDistribution,
@@ -60,7 +60,7 @@ public record ImageRequest(
                 DEBIANS_KEYRING,
                 false,
                 true,
-                Path.of(System.getProperty("java.home")),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 cache);
@@ -83,6 +83,11 @@ public record ImageRequest(
                 created,
                 revision,
                 cache);
+    }
+
+    /** The JDK whose jlink makes all runtimes: the given one, or the one that runs this program. */
+    public Path linker() {
+        return jdk.orElseGet(() -> Path.of(System.getProperty("java.home")));
     }
 
     /** The directory for the image's blobs during the build. */

@@ -47,7 +47,7 @@ final class JavaRuntime {
 
     private static final String LAYOUT = "2"; // increment it when the same inputs give another layer
 
-    /** The package with the JDK modules for another processor than this machine's. */
+    /** The package with the JDK's modules. */
     static final String DEBIAN_JDK = "openjdk-" + Jlink.FEATURE + "-jdk-headless";
 
     private static final String MODULE_FILES = "usr/lib/jvm/java-" + Jlink.FEATURE + "-openjdk-";

@@ -48,7 +48,7 @@ final class Jlink {
     /**
      * Links a runtime.
      *
-     * @param modulePath modules for another processor; this JDK's own if absent
+     * @param modulePath the modules of another JDK; this JDK's own if absent
      */
     void link(List<String> modules, Optional<Path> modulePath, Path output) throws IOException {
         List<String> command = new ArrayList<>(List.of(

@@ -24,9 +24,18 @@ final class JarCatalog {
 
     private static final String UNKNOWN = "unknown";
 
+    // htm's preact/standalone.module.js names no version of Preact. Find it by comparing the code with Preact's
+    // releases.
+    private static final Map<String, String> PREACT_IN = Map.of("htm-3.1.1.jar", "10.5.14");
+
     private final Map<String, Entry> entries;
 
-    private record Entry(String group, String licence) {}
+    private record Entry(String group, String licence) {
+        /** Jars of these groups only wrap a package of npm, and advisories name that package. */
+        String purlPrefix() {
+            return List.of("org.mvnpm", "org.webjars.npm").contains(group) ? "npm" : "maven/" + group;
+        }
+    }
 
     private JarCatalog(Map<String, Entry> entries) {
         this.entries = entries;
@@ -64,11 +73,25 @@ final class JarCatalog {
                 entry.map(Entry::group),
                 name,
                 version,
-                entry.map(found -> "pkg:maven/%s/%s@%s".formatted(found.group(), name, version))
-                        .orElse("pkg:generic/%s@%s".formatted(name, version)),
+                "pkg:%s/%s@%s".formatted(entry.map(Entry::purlPrefix).orElse("generic"), name, version),
                 entry.map(found -> List.of(found.licence())).orElse(List.of()),
                 Optional.of(Digest.of(jar)),
                 new TreeSet<>(List.of(place)));
+    }
+
+    /** What a jar has a copy of. */
+    static List<Component> within(String fileName, String place) {
+        return Optional.ofNullable(PREACT_IN.get(fileName))
+                .map(version -> new Component(
+                        Optional.empty(),
+                        "preact",
+                        version,
+                        "pkg:npm/preact@" + version,
+                        List.of("MIT"),
+                        Optional.empty(),
+                        new TreeSet<>(List.of(place))))
+                .stream()
+                .toList();
     }
 
     /** Prefers an entry with the major version: Jackson 3 has another group than Jackson 2. */

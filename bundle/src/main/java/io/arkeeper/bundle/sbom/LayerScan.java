@@ -110,6 +110,7 @@ final class LayerScan {
         if (jar.matches()) {
             byte[] bytes = content.readAllBytes();
             found.add(catalog.component(jar.group(1), bytes, place));
+            found.addAll(JarCatalog.within(jar.group(1), place));
         } else if (copyright.matches()) {
             copyrights.put(copyright.group(1), text(content));
         } else if (OS_RELEASE.matcher(path).matches()) {

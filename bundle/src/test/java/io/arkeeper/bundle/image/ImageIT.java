@@ -43,7 +43,7 @@ class ImageIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path MEMBER = Path.of(System.getProperty("memberDist"));
     private static final Path CACHE = Path.of(System.getProperty("imageCache"));
-    private static final long LARGEST = 48L << 20; // bytes, compressed
+    private static final long LARGEST = 50L << 20; // bytes, compressed
 
     @TempDir
     static Path directory;
@@ -74,6 +74,14 @@ class ImageIT {
         assertThat(image.images().getFirst().layers())
                 .extracting(Layer::name)
                 .containsExactly("base", "java", "zookeeper", "member", "aot");
+    }
+
+    @Test
+    void itsJavaIsDebians_whichHasTheSecurityUpdates() {
+        PlatformImage amd64 = image.images().getFirst();
+
+        assertThat(amd64.javaVersion()).startsWith("Debian-25.");
+        assertThat(amd64.packages()).anyMatch(deb -> deb.name().equals(JavaRuntime.DEBIAN_JDK));
     }
 
     @Test
@@ -133,6 +141,7 @@ class ImageIT {
                         .map(layer -> layer.descriptor().digest())
                         .toList());
         assertThat(built.packages()).isEmpty();
+        assertThat(built.javaVersion()).isEqualTo(new Jlink(onBase.linker()).version());
     }
 
     @Test

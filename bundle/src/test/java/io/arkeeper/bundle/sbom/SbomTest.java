@@ -107,6 +107,19 @@ class SbomTest {
                                 new TreeSet<>(Set.of("cli"))));
     }
 
+    @Test
+    void theConsolesLibrariesAreNamedAsPackagesOfNpm_alsoThePreactInHtm() throws IOException {
+        LayerScan scan = new LayerScan(JarCatalog.read(), Map.of(), "unknown", "cli");
+        byte[] jar = "a jar".getBytes(UTF_8);
+
+        scan.scan(new ByteArrayInputStream(
+                layer(new TreeMap<>(Map.of("lib/htm-3.1.1.jar", jar, "lib/uplot-1.6.30.jar", jar)))));
+
+        assertThat(scan.components())
+                .extracting(Component::purl)
+                .containsExactly("pkg:npm/htm@3.1.1", "pkg:npm/preact@10.5.14", "pkg:npm/uplot@1.6.30");
+    }
+
     /** The last one is in podman's format: several frames, then one with a table of contents, which readers skip. */
     @Test
     void aLayerIsReadWithEveryCompression() throws IOException {

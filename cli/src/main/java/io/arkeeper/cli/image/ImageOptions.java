@@ -59,7 +59,8 @@ public final class ImageOptions {
     @Option(
             names = "--jdk",
             paramLabel = "DIR",
-            description = "The JDK 25 to link the image's runtime from (default: the one that runs this command).")
+            description =
+                    "The JDK 25 to link the image's runtime from (default: Debian's; with --base, the one that runs this command).")
     Optional<Path> jdk;
 
     /** The image these options ask for. */
@@ -77,7 +78,7 @@ public final class ImageOptions {
                 debianKeyring,
                 refresh,
                 !withoutAot,
-                jdk.orElse(defaults.jdk()),
+                jdk,
                 variable(environment, "SOURCE_DATE_EPOCH").map(ImageOptions::instant),
                 variable(environment, "SOURCE_REVISION"),
                 defaults.cache());

@@ -170,7 +170,7 @@ class RealBundleIT {
                     .hasSizeGreaterThan(30)
                     .allSatisfy(component ->
                             assertThat(component.sha256()).as(component.purl()).isPresent());
-            assertThat(components).extracting(Component::name).contains("helm.sh/helm/v3", "stdlib", "libc6");
+            assertThat(components).extracting(Component::name).contains("helm.sh/helm/v3", "stdlib", "libc6", "preact");
         }
     }
 

@@ -16,7 +16,6 @@ import picocli.CommandLine;
 class ImageBuildCommandTest {
 
     private static final Path MEMBER = Path.of("/member");
-    private static final Path JDK = Path.of(System.getProperty("java.home"));
 
     @Test
     void withoutOptionsItBuildsForAmd64FromWhatThisMachineHas() {
@@ -32,7 +31,7 @@ class ImageBuildCommandTest {
                         Path.of("/usr/share/keyrings/debian-archive-keyring.gpg"),
                         false,
                         true,
-                        JDK,
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Path.of("/cache/arkeeper")));
@@ -63,7 +62,7 @@ class ImageBuildCommandTest {
                         Path.of("/keys.gpg"),
                         true,
                         false,
-                        Path.of("/jdk"),
+                        Optional.of(Path.of("/jdk")),
                         Optional.of(Instant.parse("1970-01-02T00:00:00Z")),
                         Optional.of("abc"),
                         Path.of("/cache/arkeeper")));

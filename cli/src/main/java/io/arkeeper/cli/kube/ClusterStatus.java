@@ -91,6 +91,7 @@ public final class ClusterStatus {
                 .filter(NodeDown.class::isInstance)
                 .forEach(down -> remarks.add(
                         "%s: %s. %s.".formatted(down.pod(), down.sentence(), snapshot.nodeAdvice(down.pod()))));
+        remarks.addAll(snapshot.outOfMemory().remarks());
         snapshot.release().flatMap(HelmRelease::trouble).ifPresent(remarks::add);
         snapshot.updating()
                 .ifPresent(pods -> remarks.add("Not yet of the newest revision: %s; Kubernetes is replacing them."

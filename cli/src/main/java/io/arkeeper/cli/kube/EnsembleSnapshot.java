@@ -2,8 +2,10 @@ package io.arkeeper.cli.kube;
 
 import io.arkeeper.cli.ensemble.EnsembleHealth;
 import io.arkeeper.cli.ensemble.MembershipChange;
+import io.arkeeper.cli.ensemble.OutOfMemory;
 import io.arkeeper.cli.ensemble.UnansweredVoters;
 import io.arkeeper.cli.ensemble.WantedMembers;
+import io.arkeeper.cli.ensemble.doctor.OutOfMemoryChecks;
 import io.arkeeper.cli.kube.PodCondition.Absent;
 import io.arkeeper.cli.kube.PodCondition.CannotStart;
 import io.arkeeper.cli.kube.PodCondition.Crashing;
@@ -22,9 +24,11 @@ import io.arkeeper.core.report.MembershipView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -310,6 +314,16 @@ public record EnsembleSnapshot(
                 + (servers() == 1 && !isObserver(pod)
                         ? "shut it down and give it the taint node.kubernetes.io/out-of-service"
                         : "run `arkeeper member replace %s %s -n %s`".formatted(pod, name, namespace));
+    }
+
+    public OutOfMemoryChecks outOfMemory() {
+        SequencedMap<String, OutOfMemory> byPod = new LinkedHashMap<>();
+        pods.forEach(
+                pod -> pod.last().flatMap(PodView.Ended::outOfMemory).ifPresent(kind -> byPod.put(pod.name(), kind)));
+        return new OutOfMemoryChecks(
+                byPod,
+                "raise the heap, and the pod's memory with it: `arkeeper upgrade %s -n %s --set heap=SIZE,resources.requests.memory=SIZE`"
+                        .formatted(name, namespace));
     }
 
     /** Whether Kubernetes has seen the last change. */

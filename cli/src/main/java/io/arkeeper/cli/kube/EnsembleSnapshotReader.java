@@ -3,8 +3,10 @@ package io.arkeeper.cli.kube;
 import static io.arkeeper.cli.ensemble.ParallelRequests.answer;
 import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
 
+import io.arkeeper.cli.ensemble.EnsembleRecords.LogTail;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.MemberReports;
+import io.arkeeper.cli.ensemble.OutOfMemory;
 import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.kube.Cluster.PodName;
 import io.arkeeper.cli.kube.EnsembleSnapshot.Budget;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
 public final class EnsembleSnapshotReader {
 
     static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration LOG_TIMEOUT = Duration.ofSeconds(5); // a node can be dead before Kubernetes knows
     private static final String PORT_FORWARD = "pods/portforward";
 
     private final Cluster cluster;
@@ -98,8 +102,9 @@ public final class EnsembleSnapshotReader {
                         .toList());
         List<EnsembleSet> sets = answer(objects).stream().map(EnsembleSet::of).toList();
         CompletableFuture<List<EventView>> events = ask(() -> events(sets, answer(pods), answer(claims)));
-        List<CompletableFuture<PodView>> placed =
-                answer(pods).stream().map(pod -> ask(() -> withNode(pod))).toList();
+        List<CompletableFuture<PodView>> placed = answer(pods).stream()
+                .map(pod -> ask(() -> withLastLog(withNode(pod))))
+                .toList();
         Answers answers = answers(sets, answer(pods));
         return new EnsembleSnapshot(
                 context,
@@ -127,6 +132,28 @@ public final class EnsembleSnapshotReader {
                 .flatMap(node -> node)
                 .map(pod::on)
                 .orElse(pod);
+    }
+
+    /** Reads the log of a container that may have run out of memory. The snapshot is complete without it. */
+    private PodView withLastLog(PodView pod) {
+        if (pod.outage().isPresent()
+                || pod.last()
+                        .filter(last -> OutOfMemory.mayCause(last.exitCode()))
+                        .isEmpty()) {
+            return pod;
+        }
+        boolean isPrevious = pod.startedAt().isPresent() || pod.waiting().isPresent();
+        String path = "/api/v1/namespaces/%s/pods/%s/log?container=%s&previous=%s&tailLines=%d&limitBytes=%d"
+                .formatted(
+                        namespace,
+                        pod.name(),
+                        MemberContainer.NAME,
+                        isPrevious,
+                        OutOfMemory.MAX_LINES,
+                        LogTail.MOST_BYTES);
+        return answer(ask(() -> pod.withLastLog(cluster.text(path).lines().toList()))
+                .exceptionally(_ -> pod)
+                .completeOnTimeout(pod, LOG_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     }
 
     /** Only events about objects with a possible problem: all events of a busy namespace are many megabytes. */

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube;
 
+import io.arkeeper.cli.ensemble.OutOfMemory;
 import io.arkeeper.cli.kube.PodView.Ended;
 import io.arkeeper.cli.kube.PodView.Waiting;
 import io.arkeeper.cli.text.Plural;
@@ -228,13 +229,17 @@ public sealed interface PodCondition {
                 (pulls ? "pulling the image on " : "starting on ") + pod.node().get());
     }
 
-    /** What an exit code means: the member's own, or a signal's. */
+    /** What an exit code means: the member's own, its JVM's, or a signal's. */
     static String meaning(Ended ended) {
         if (ended.reason().equals("OOMKilled")) {
             return "killed, out of memory";
         }
-        return MemberExit.permanentFailure(ended.exitCode())
-                .map(MemberExit::summary)
+        if (ended.isAmbiguous()) {
+            return "%s, or %s".formatted(OutOfMemory.HEAP.summary(), MemberExit.FOREIGN_DISK.summary());
+        }
+        return ended.outOfMemory()
+                .map(OutOfMemory::summary)
+                .or(() -> ended.permanentFailure().map(MemberExit::summary))
                 .orElseGet(() -> switch (ended.exitCode()) {
                     case 0 -> "a normal stop";
                     case 1 -> "an unexpected failure; its log has a stack trace";

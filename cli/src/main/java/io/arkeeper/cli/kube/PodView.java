@@ -1,9 +1,12 @@
 package io.arkeeper.cli.kube;
 
+import io.arkeeper.cli.ensemble.OutOfMemory;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.json.Tree;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A pod as the API server describes it.
@@ -39,8 +42,38 @@ public record PodView(
     /** The kubelet's reason why a container does not run, and its message. */
     public record Waiting(String reason, String message) {}
 
-    /** How a container ended. */
-    public record Ended(int exitCode, String reason, Optional<Instant> at) {}
+    /**
+     * How a container ended.
+     *
+     * @param log its last lines, if the exit code has several meanings and they could be read
+     */
+    public record Ended(int exitCode, String reason, Optional<Instant> at, List<String> log) {
+
+        // A member logs the reason for its own exit code like this, as text or as JSON.
+        private static final Pattern FAILURE = Pattern.compile(
+                " ERROR \\[[^]]*] Main - |\"level\":\"ERROR\".*\"loggerName\":\"io.arkeeper.member.Main\"");
+
+        public Ended(int exitCode, String reason, Optional<Instant> at) {
+            this(exitCode, reason, at, List.of());
+        }
+
+        public Optional<OutOfMemory> outOfMemory() {
+            return OutOfMemory.of(exitCode, log);
+        }
+
+        /** Whether the log does not tell if the member or its JVM chose the exit code that both use. */
+        public boolean isAmbiguous() {
+            return exitCode == MemberExit.FOREIGN_DISK.number()
+                    && outOfMemory().isEmpty()
+                    && log.stream().noneMatch(FAILURE.asPredicate());
+        }
+
+        /** The member's own exit code, if a restart will not fix that failure. */
+        public Optional<MemberExit> permanentFailure() {
+            return MemberExit.permanentFailure(exitCode)
+                    .filter(_ -> outOfMemory().isEmpty() && !isAmbiguous());
+        }
+    }
 
     public static PodView of(Tree pod) {
         Tree metadata = pod.tree("metadata");
@@ -81,6 +114,15 @@ public record PodView(
 
     /** The same pod with what its node says, which is more reliable. */
     PodView on(Tree itsNode) {
+        return with(last, NodeOutage.ofNode(itsNode).or(() -> outage.filter(found -> !found.isConfirmed())));
+    }
+
+    /** The same pod with the end of the log of its {@link #last} container. */
+    PodView withLastLog(List<String> lines) {
+        return with(last.map(end -> new Ended(end.exitCode(), end.reason(), end.at(), lines)), outage);
+    }
+
+    private PodView with(Optional<Ended> newLast, Optional<NodeOutage> newOutage) {
         return new PodView(
                 name,
                 uid,
@@ -94,8 +136,8 @@ public record PodView(
                 waiting,
                 startedAt,
                 restarts,
-                last,
-                NodeOutage.ofNode(itsNode).or(() -> outage.filter(found -> !found.isConfirmed())));
+                newLast,
+                newOutage);
     }
 
     private static Waiting waiting(Tree waiting, Tree status) {

@@ -1,5 +1,9 @@
 package io.arkeeper.cli.local;
 
+import io.arkeeper.cli.ensemble.OutOfMemory;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,16 +19,23 @@ final class LastMessage {
     private static final Pattern JSON_LINE =
             Pattern.compile("\\{.*\"formattedMessage\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.)*)\".*}");
 
+    private final Deque<String> lines = new ArrayDeque<>();
     private String sentence = "";
 
     synchronized void add(String line) {
+        if (lines.size() == OutOfMemory.MAX_LINES) {
+            lines.removeFirst();
+        }
+        lines.addLast(line);
         if (!line.isBlank() && !STACK_FRAME.matcher(line).matches()) {
             sentence = sentence(line);
         }
     }
 
-    synchronized Optional<String> sentence() {
-        return sentence.isEmpty() ? Optional.empty() : Optional.of(sentence);
+    /** An {@link OutOfMemory} error that explains the exit code counts as the last message. */
+    synchronized Optional<String> sentence(int exitCode) {
+        return OutOfMemory.errorIn(exitCode, List.copyOf(lines))
+                .or(() -> Optional.of(sentence).filter(last -> !last.isEmpty()));
     }
 
     private static String sentence(String line) {

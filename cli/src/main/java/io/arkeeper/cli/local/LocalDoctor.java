@@ -4,6 +4,7 @@ import io.arkeeper.cli.ensemble.doctor.Finding;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
 import io.arkeeper.cli.ensemble.doctor.MemberAdvice;
 import io.arkeeper.cli.ensemble.doctor.MemberChecks;
+import io.arkeeper.cli.ensemble.doctor.OutOfMemoryChecks;
 import io.arkeeper.cli.ensemble.status.QuorumStatus;
 import io.arkeeper.core.report.MemberReport;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Optional;
 /** Finds the problems of an ensemble on this machine. */
 record LocalDoctor(Instance instance, InstanceDirectory directory, Map<String, MemberReport> answers) {
     List<Finding> examine(QuorumStatus quorum) {
-        List<Finding> findings = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>(outOfMemory(instance).findings(quorum.health()));
         List<PodStatus> missing = instance.pods().stream()
                 .filter(pod -> report(pod).filter(MemberReport::ready).isEmpty())
                 .toList();
@@ -32,6 +33,13 @@ record LocalDoctor(Instance instance, InstanceDirectory directory, Map<String, M
         }
         findings.addAll(MemberChecks.of(instance.name(), answers, quorum.health(), quorum.change()));
         return Finding.sorted(findings.stream());
+    }
+
+    static OutOfMemoryChecks outOfMemory(Instance instance) {
+        return PodStatus.outOfMemory(
+                instance.pods(),
+                "run `arkeeper down %s`, then the same `arkeeper up` with a larger `--set heap=SIZE`"
+                        .formatted(instance.name()));
     }
 
     private Optional<MemberReport> report(PodStatus pod) {

@@ -63,6 +63,7 @@ public final class LocalStatus {
                 instance.name(),
                 sentence,
                 Stream.of(
+                                LocalDoctor.outOfMemory(instance).remarks(),
                                 ApplyFailureRemarks.of(answers.values()),
                                 MembershipRemarks.of(change),
                                 TlsRemarks.of(answers),
@@ -97,8 +98,20 @@ public final class LocalStatus {
                 .put("since", pod.since().toString())
                 .put("log", directory.log(pod.pod()).toString());
         pod.lastExit().ifPresent(code -> fields.put("lastExit", code));
+        fields.putIfKnown("lastExitReason", pod.failure());
+        String restart = pod.outOfMemory()
+                .filter(_ -> report.isPresent())
+                .map(kind -> "; restarted after exit code %d (%s)"
+                        .formatted(pod.lastExit().orElseThrow(), kind.summary()))
+                .orElse("");
         return new MemberRow(
-                pod.pod(), report, ready, report.flatMap(MemberReport::cause), reason, reason, fields.toMap());
+                pod.pod(),
+                report,
+                ready,
+                report.flatMap(MemberReport::cause),
+                reason,
+                reason + restart,
+                fields.toMap());
     }
 
     private static UnansweredVoters unheard(Instance instance, Map<String, MemberReport> answers) {

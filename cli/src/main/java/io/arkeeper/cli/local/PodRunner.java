@@ -193,7 +193,7 @@ final class PodRunner {
         if (whichGeneration == generation) {
             process = Optional.empty();
             processId = Optional.empty();
-            lastMessage = currentOutput.sentence();
+            lastMessage = currentOutput.sentence(code);
             perform(life.exited(code, ticker.nanos()));
         }
     }

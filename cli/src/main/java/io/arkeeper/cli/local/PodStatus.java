@@ -1,10 +1,15 @@
 package io.arkeeper.cli.local;
 
+import io.arkeeper.cli.ensemble.OutOfMemory;
+import io.arkeeper.cli.ensemble.doctor.OutOfMemoryChecks;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.core.MemberExit;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SequencedMap;
 
 /**
  * What is known of a pod without asking its member.
@@ -32,14 +37,32 @@ public record PodStatus(
         return state == PodState.READY;
     }
 
-    /** The last exit, if it was a failure that a restart will not fix. */
+    /** @param raiseHeap how to give these members a larger heap */
+    public static OutOfMemoryChecks outOfMemory(List<PodStatus> pods, String raiseHeap) {
+        SequencedMap<String, OutOfMemory> byPod = new LinkedHashMap<>();
+        pods.forEach(pod -> pod.outOfMemory().ifPresent(kind -> byPod.put(pod.pod(), kind)));
+        return new OutOfMemoryChecks(byPod, raiseHeap);
+    }
+
+    public Optional<OutOfMemory> outOfMemory() {
+        return OutOfMemory.of(lastExit.orElse(0), lastMessage.stream().toList());
+    }
+
+    /** The last exit, if the member chose it for a failure that a restart will not fix. */
     public Optional<MemberExit> permanentFailure() {
-        return lastExit.isPresent() ? MemberExit.permanentFailure(lastExit.getAsInt()) : Optional.empty();
+        return MemberExit.permanentFailure(lastExit.orElse(0))
+                .filter(_ -> outOfMemory().isEmpty());
+    }
+
+    /** Either of these, in a few words. */
+    public Optional<String> failure() {
+        return outOfMemory().map(OutOfMemory::summary).or(() -> permanentFailure()
+                .map(MemberExit::summary));
     }
 
     /** That failure, with the member's last log message. */
     public Optional<String> failureSentence() {
-        return permanentFailure().map(exit -> "%s ended, %s (exit code %d): %s"
-                .formatted(pod, exit.summary(), lastExit.orElseThrow(), lastMessage.orElse("it logged nothing")));
+        return failure().map(summary -> "%s ended, %s (exit code %d): %s"
+                .formatted(pod, summary, lastExit.orElseThrow(), lastMessage.orElse("it logged nothing")));
     }
 }

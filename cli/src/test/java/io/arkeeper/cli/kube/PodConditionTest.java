@@ -81,9 +81,9 @@ final class PodConditionTest {
     @Test
     void aMemberThatEndsAgainAndAgain() {
         Snapshots snapshots = Snapshots.of(3)
-                .pod(0, pod -> Snapshots.waiting(Snapshots.ended(pod, 3, "Error", 4), "CrashLoopBackOff", "back-off"));
+                .pod(0, pod -> Snapshots.waiting(Snapshots.ended(pod, 4, "Error", 4), "CrashLoopBackOff", "back-off"));
 
-        assertThat(sentence(snapshots)).isEqualTo("ended 5 times, last with exit code 3 (foreign disk)");
+        assertThat(sentence(snapshots)).isEqualTo("ended 5 times, last with exit code 4 (disk full)");
     }
 
     @Test

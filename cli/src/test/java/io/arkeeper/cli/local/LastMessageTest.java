@@ -13,7 +13,7 @@ final class LastMessageTest {
         for (String line : lines) {
             words.add(line);
         }
-        return words.sentence();
+        return words.sentence(3);
     }
 
     @Test
@@ -21,6 +21,14 @@ final class LastMessageTest {
         assertThat(after("2026-11-23T09:05:54.036Z ERROR [main] Main - this volume belongs to"
                         + " default/myzk-zookeeper-1"))
                 .contains("this volume belongs to default/myzk-zookeeper-1");
+    }
+
+    @Test
+    void areTheJvmsReasonForItsExit_althoughOtherThreadsLogAfterIt() {
+        String reason = "Terminating due to java.lang.OutOfMemoryError: Java heap space";
+
+        assertThat(after(reason, "2026-11-23T09:05:54.036Z INFO  [sync] Log - a new file"))
+                .contains(reason);
     }
 
     @Test

@@ -290,6 +290,7 @@ public final class LocalStatusTest {
                             "since" : "2026-11-23T12:00:00Z",
                             "reason" : "myzk-zookeeper-1 ended, foreign disk (exit code 3): this volume belongs to default/other-zookeeper-0",
                             "lastExit" : 3,
+                            "lastExitReason" : "foreign disk",
                             "log" : "/state/myzk/logs/myzk-zookeeper-1.log"
                           }, {
                             "name" : "myzk-zookeeper-2",

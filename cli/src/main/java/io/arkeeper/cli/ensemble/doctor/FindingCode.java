@@ -13,6 +13,7 @@ public enum FindingCode {
     POD_WITHOUT_IMAGE(Severity.WARNING),
     POD_CANNOT_START(Severity.WARNING),
     POD_CRASHING(Severity.WARNING),
+    OUT_OF_MEMORY(Severity.WARNING),
     POD_STARTING(Severity.INFO),
     POD_STOPPING(Severity.INFO),
     NODE_DOWN(Severity.WARNING),

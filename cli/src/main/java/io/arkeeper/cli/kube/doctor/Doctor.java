@@ -46,6 +46,7 @@ public final class Doctor {
         doctor.growth.ifPresent(
                 growth -> doctor.found(FindingCode.ENLARGEMENT_UNFINISHED, growth.sentence(), growth.advice()));
         if (snapshot.isInstalled()) {
+            doctor.findings.addAll(snapshot.outOfMemory().findings(snapshot.health()));
             doctor.pods();
             doctor.quorum();
             doctor.findings.addAll(
@@ -150,10 +151,9 @@ public final class Doctor {
                                             Plural.of(pod.restarts(), "time"),
                                             last.exitCode(),
                                             PodCondition.meaning(last)),
-                            last.reason().equals("OOMKilled")
-                                    ? "raise resources.limits.memory (heap plus 1 GiB is safe), or lower heap"
-                                    : "read the log of its last run: `kubectl -n %s logs --previous %s`"
-                                            .formatted(snapshot.namespace(), pod.name())))
+                            PodAdvice.aboutMemory(last)
+                                    .orElse("read the log of its last run: `kubectl -n %s logs --previous %s`"
+                                            .formatted(snapshot.namespace(), pod.name()))))
                     .ifPresent(findings::add);
         }
     }

@@ -16,7 +16,7 @@ import io.arkeeper.cli.kube.PodCondition.Starting;
 import io.arkeeper.cli.kube.PodCondition.Unschedulable;
 import io.arkeeper.cli.kube.PodCondition.WithoutImage;
 import io.arkeeper.cli.kube.PodCondition.WithoutVolume;
-import io.arkeeper.core.MemberExit;
+import io.arkeeper.cli.kube.PodView.Ended;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -111,10 +111,19 @@ final class PodAdvice {
     }
 
     private static String crashing(Crashing condition) {
-        if (condition.last().reason().equals("OOMKilled")) {
-            return "raise resources.limits.memory (heap plus 1 GiB is safe), or lower heap";
+        return aboutMemory(condition.last())
+                .orElseGet(() -> MemberAdvice.afterExit(condition.last().permanentFailure(), READ_LOG));
+    }
+
+    /** For a container that the kernel killed, or whose JVM may have run out of memory. */
+    static Optional<String> aboutMemory(Ended last) {
+        if (last.reason().equals("OOMKilled")) {
+            return Optional.of(
+                    "raise resources.limits.memory (heap plus 1 GiB; with a backup, twice the heap plus 512 MiB), or lower heap");
         }
-        return MemberAdvice.afterExit(
-                MemberExit.permanentFailure(condition.last().exitCode()), READ_LOG);
+        return Optional.of(READ_LOG
+                        + " (this command could not, or may not get pods/log); if it ends with OutOfMemoryError, raise heap,"
+                        + " otherwise it says whose volume this is")
+                .filter(_ -> last.isAmbiguous());
     }
 }

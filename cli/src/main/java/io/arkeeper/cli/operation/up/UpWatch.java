@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Watches the supervisor that {@code up} has started, and reports the progress of its members. */
 public final class UpWatch {
@@ -99,7 +100,7 @@ public final class UpWatch {
 
     /** It failed again after a restart, with a failure that a restart will not fix. */
     private static boolean hasGivenUp(PodStatus pod) {
-        return pod.state() == PodState.BACK_OFF && pod.permanentFailure().isPresent();
+        return pod.state() == PodState.BACK_OFF && pod.failure().isPresent();
     }
 
     private static boolean isSettled(List<PodStatus> pods) {
@@ -112,8 +113,12 @@ public final class UpWatch {
             supervisor.await();
             throw new CommandFailure(
                     ExitCode.MEMBER_FAILED,
-                    pods.stream()
-                            .map(pod -> pod.failureSentence().orElseThrow())
+                    Stream.concat(
+                                    pods.stream()
+                                            .map(pod -> pod.failureSentence().orElseThrow()),
+                                    PodStatus.outOfMemory(pods, "give `up` a larger heap with `--set heap=SIZE`")
+                                            .remarks()
+                                            .stream())
                             .toList());
         }
     }

@@ -128,10 +128,11 @@ final class DoctorTest {
     @Test
     void aMemberThatWasKilledForItsMemory() {
         assertThat(examine(Snapshots.of(3).pod(0, pod -> Snapshots.ended(pod, 137, "OOMKilled", 1))))
-                .containsExactly(new Said(
-                        "myzk-zookeeper-0 serves again; it was restarted 1 time, last after exit code 137 (killed, out"
-                                + " of memory).",
-                        "raise resources.limits.memory (heap plus 1 GiB is safe), or lower heap"));
+                .containsExactly(
+                        new Said(
+                                "myzk-zookeeper-0 serves again; it was restarted 1 time, last after exit code 137 (killed, out"
+                                        + " of memory).",
+                                "raise resources.limits.memory (heap plus 1 GiB; with a backup, twice the heap plus 512 MiB), or lower heap"));
     }
 
     @Test

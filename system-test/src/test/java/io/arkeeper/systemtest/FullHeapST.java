@@ -1,0 +1,86 @@
+package io.arkeeper.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.arkeeper.cli.local.PodStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A client fills the heap of a local member. */
+@Tag("long")
+final class FullHeapST {
+
+    private static final String UP = "arkeeper up -d --timeout 120 --set servers=1,heap=";
+    private static final String NAMED = "myzk-zookeeper-0 ran out of heap";
+    private static final int JVM_EXIT = 3;
+    private static final int MEMBER_FAILED = 8;
+
+    @Test
+    void statusAndDoctorNameIt_andTheirAdviceBringsTheDataBack(@TempDir Path directory) throws Exception {
+        try (LocalShell shell = new LocalShell(directory)) {
+            shell.run(UP + "128m");
+            int created = fill(shell);
+
+            for (String command : new String[] {"status", "doctor"}) {
+                assertThat(said(shell, command))
+                        .contains(NAMED, "--set heap=SIZE")
+                        .doesNotContain("foreign", "belongs to another member", "No problem");
+            }
+
+            assertThat(shell.run(MEMBER_FAILED, "arkeeper down; " + UP + "64m"))
+                    .as("while it loads its database")
+                    .contains("ended, out of heap (exit code 3)")
+                    .doesNotContain("foreign");
+
+            shell.run(UP + "512m");
+            assertThat(said(shell, "doctor")).doesNotContain("ran out of");
+            try (ZooKeeper client = shell.connect()) {
+                assertThat(client.getAllChildrenNumber("/")).isGreaterThanOrEqualTo(created);
+            }
+        }
+    }
+
+    /** ZooKeeper keeps its last transactions in the heap, so the member fits into it again after a restart. */
+    @Test
+    void itIsNamedWhileTheMemberServesAgain(@TempDir Path directory) throws Exception {
+        try (LocalShell shell = new LocalShell(directory)) {
+            shell.run(UP + "128m");
+            fill(shell);
+            await().atMost(LocalShell.TIMEOUT).until(() -> pod(shell).isReady());
+
+            assertThat(said(shell, "status")).contains("restarted after exit code 3 (out of heap)", NAMED);
+            assertThat(said(shell, "doctor")).contains(NAMED);
+        }
+    }
+
+    private static String said(LocalShell shell, String command) throws IOException {
+        return shell.run("arkeeper %s || true".formatted(command)).replaceAll("\\s+", " ");
+    }
+
+    private static PodStatus pod(LocalShell shell) {
+        return shell.instance().pods().getFirst();
+    }
+
+    /** Returns how many znodes were acknowledged. */
+    private static int fill(LocalShell shell) throws Exception {
+        int created = 0;
+        try (ZooKeeper client = shell.connect()) {
+            while (true) {
+                client.create("/n", new byte[200_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+                created++;
+            }
+        } catch (KeeperException.ConnectionLossException e) {
+            await().atMost(LocalShell.TIMEOUT).until(() -> pod(shell).lastExit().equals(OptionalInt.of(JVM_EXIT)));
+        }
+        return created;
+    }
+}

@@ -98,7 +98,7 @@ final class HistoryST {
     @Test
     @Tag("internet") // fetches the libraries of the released member
     void clientsAreFollowedThroughMovesAndElections_besideReleasedMembers() throws Exception {
-        ReleasedMember version = ReleasedMember.of(ReleaseUpgradeST.LAST, home);
+        ReleasedMember version = ReleasedMember.of(ReleaseUpgradeST.V0_1_0, home);
         shell = new LocalShell(root, home);
         shell.up("");
         shell.run("arkeeper backup now");

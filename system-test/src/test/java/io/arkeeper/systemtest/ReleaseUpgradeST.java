@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +27,10 @@ final class ReleaseUpgradeST {
     private static final String FIRST = "5bb5195";
 
     /** Version 0.1.0, with ZooKeeper 3.9.6 and the backup's archive of format 1. */
-    static final String LAST = "a0b1b765";
+    static final String V0_1_0 = "a0b1b765";
+
+    /** Version 0.2.0, with ZooKeeper 3.10.0. It holds connections through elections. */
+    private static final String V0_2_0 = "15475cf4";
 
     @TempDir
     private Path root;
@@ -58,9 +64,40 @@ final class ReleaseUpgradeST {
         writes.awaitMore(20);
     }
 
+    private List<String> releases() {
+        return ensemble.names().stream()
+                .map(pod -> ensemble.member(pod).requiredText("version"))
+                .toList();
+    }
+
     @Test
-    void aRollingUpgradeAndARollbackLoseNoAcknowledgedWrite() throws Exception {
-        ReleasedMember member = upgradeFrom(LAST, "3.9.6");
+    void aRollingUpgradeAndARollbackLoseNoAcknowledgedWriteAndNoSession() throws Exception {
+        ReleasedMember member = ReleasedMember.of(V0_2_0, home);
+        ensemble = TestEnsemble.started(root, TestRelease.WITH_DEFAULT_TICKS, member.distribution());
+        assertThat(releases()).containsOnly("0.2.0");
+        writes = CheckedWrites.to(ensemble);
+        try (ZooKeeper holder = new ZooKeeper(ensemble.clients(), 40_000, _ -> {})) {
+            holder.create("/held", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+
+            member.upgrade();
+            ensemble.names().reversed().forEach(this::replace);
+            assertThat(releases()).hasSize(3).doesNotContain("0.2.0");
+
+            member.rollBack();
+            ensemble.names().reversed().forEach(this::replace);
+            assertThat(releases()).containsOnly("0.2.0");
+
+            await().atMost(TestEnsemble.DEADLINE)
+                    .ignoreException(KeeperException.ConnectionLossException.class)
+                    .until(() -> holder.exists("/held", false).getEphemeralOwner() == holder.getSessionId());
+        }
+        writes.stopAndCheck(ensemble);
+    }
+
+    @Test
+    @Tag("long")
+    void aRollingUpgradeOfZooKeeperAndARollbackLoseNoAcknowledgedWrite() throws Exception {
+        ReleasedMember member = upgradeFrom(V0_1_0, "3.9.6");
 
         member.rollBack();
         ensemble.names().reversed().forEach(this::replace);
@@ -73,7 +110,7 @@ final class ReleaseUpgradeST {
     @Test
     @Tag("long")
     void underAReleasedLeaderFollowersWaitAsBefore_andReleasedFollowersKeepANewLeader() throws Exception {
-        ReleasedMember member = ReleasedMember.of(LAST, home);
+        ReleasedMember member = ReleasedMember.of(V0_1_0, home);
         ensemble = TestEnsemble.started(root, TestRelease.WITH_DEFAULT_TICKS, member.distribution());
         writes = CheckedWrites.to(ensemble);
         String released = ensemble.leader();
@@ -118,7 +155,7 @@ final class ReleaseUpgradeST {
     @Test
     @Tag("long")
     void volumesAndBackupsWithAQuotaThatTheReleasedMembersCannotApplyOpen() throws Exception {
-        ReleasedMember member = ReleasedMember.of(LAST, home);
+        ReleasedMember member = ReleasedMember.of(V0_1_0, home);
         try (LocalShell shell = new LocalShell(root, home)) {
             shell.up("");
             shell.run(

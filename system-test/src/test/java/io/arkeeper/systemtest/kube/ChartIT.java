@@ -373,25 +373,38 @@ final class ChartIT {
         }
     }
 
-    /** Needs a chart of an earlier version, in a folder or a file. */
+    /** Needs a chart of an earlier version, and its image on the nodes; {@code scripts/released COMMIT image} makes both. */
     @Test
-    void anUpgradeFromAnEarlierChart_keepsTheDataAndTheBudget() {
+    void anUpgradeFromAnEarlierChartAndARollback_keepTheDataAndTheBudget() {
         String earlier = Cluster.variable("ARKEEPER_TEST_EARLIER_CHART")
                 .orElseThrow(() -> Cluster.skip("ARKEEPER_TEST_EARLIER_CHART is not set"));
         try (Namespace namespace = cluster.namespace("earlier")) {
             namespace.installChart(earlier, "myzk", SMALL);
             namespace.zkCli("myzk-zookeeper-0", "create", "/foo", "bar");
             String budget = namespace.field("pdb/myzk-zookeeper", ".metadata.uid");
+            String released = namespace.image("myzk");
 
             try (Writer writer = Writer.start(namespace, "myzk", "")) {
                 namespace.upgrade("myzk", SMALL);
+                assertThat(images(namespace)).hasSize(3).doesNotContain(released);
                 writer.assertNothingLost("an upgrade from chart " + version(earlier));
+            }
+            try (Writer writer = Writer.again(namespace, "myzk")) {
+                cluster.helm("", "rollback", "myzk", "-n", namespace.name(), "--wait", "--timeout", "8m");
+                assertThat(images(namespace)).containsExactly(released, released, released);
+                writer.assertNothingLost("a rollback to chart " + version(earlier));
             }
 
             assertThat(namespace.zkCli("myzk-zookeeper-1", "get", "/foo")).contains("bar");
             assertThat(namespace.field("pdb/myzk-zookeeper", ".metadata.uid")).isEqualTo(budget);
             namespace.test("myzk");
         }
+    }
+
+    private static List<String> images(Namespace namespace) {
+        return namespace.pods("myzk").keySet().stream()
+                .map(pod -> namespace.field("pod/" + pod, ".spec.containers[0].image"))
+                .toList();
     }
 
     private static String version(String chart) {

@@ -129,9 +129,9 @@ tls:
   # none. Members always need one for each other.
   clientAuth: need
   # -- Whether the chart makes the certificates if neither `existingSecret` nor `certManager` is set. They are in the
-  # Secrets RELEASE-zookeeper-tls for members and RELEASE-zookeeper-tls-client for clients. Upgrades keep them, and renew
-  # them after two thirds of their validity. If you render manifests without a cluster, as GitOps does, render
-  # templates/secret-tls.yaml once and set `existingSecret`.
+  # Secrets RELEASE-zookeeper-tls for members and RELEASE-zookeeper-tls-client for clients, which all have the same identity
+  # in ACLs. Upgrades keep them, and renew them after two thirds of their validity. If you render manifests without a
+  # cluster, as GitOps does, render templates/secret-tls.yaml once and set `existingSecret`.
   selfSigned: true
   # -- Validity of these certificates in days.
   selfSignedDays: 365
@@ -171,7 +171,8 @@ auth:
   # its first request. Have all clients authenticate before you set it. A change restarts the members one at a time.
   required: false
   # -- ACL of the path /, in the form of `chroots`, such as sasl:admin:cdrwa. Empty: every client that can connect can
-  # create paths there. It is set once, and only if no client has changed the ACL. A change restarts no member.
+  # create paths there. It does not protect the znodes below, because ACLs are not inherited. It is set once, and only if no
+  # client has changed the ACL. A change restarts no member.
   rootAcl: []
   kerberos:
     # -- A Secret whose key krb5.keytab has the members' Kerberos keys. Members reload a changed Secret without a restart.
@@ -296,7 +297,8 @@ extraConfig: {}
 
 # -- Paths that the leader creates, for clients that use a chroot. Each entry has a path, such as /solr, and optionally an
 # acl, a list of entries such as world:anyone:cdrwa (the default), digest:USER:HASH:cdrwa, sasl:ID:cdrwa,
-# x509:SUBJECT:cdrwa or ip:ADDRESS:r. Missing parent paths get the same acl. An existing path is not changed. A change
+# x509:SUBJECT:cdrwa or ip:ADDRESS:r. Missing parent paths get the same acl. It does not protect the znodes below the
+# path, because ACLs are not inherited: each has the ACL that its creator gives it. An existing path is not changed. A change
 # restarts no member and takes effect after about a minute.
 chroots: []
 

@@ -23,7 +23,7 @@ final class DependencyPageIT {
     void aParentGetsChartAndImageFromTheRegistry(String program) throws Exception {
         Tool helm = Tool.require(program);
         SampleBundle sample = SampleBundle.in(directory).withRealChart();
-        sample.signed("arkeeper.ark");
+        sample.signed("arkeeper-0.3.0.ark");
         try (DockerRegistry registry = DockerRegistry.start(directory.resolve("registry"))) {
             Path parent = Files.createDirectory(directory.resolve("shop"));
             Files.writeString(

@@ -20,6 +20,7 @@ final class ReadmeFiguresTest {
     private static final String KUBERNETES = "On Kubernetes";
     private static final String LOAD = "Throughput";
     private static final String WATCH = "heap for each of a million watches, bytes: ";
+    private static final String JOIN = "Members that join under load";
     private static final String LOSS = "Loss of the leader";
     private static final String LEADERLESS = "time without a leader: plain ZooKeeper";
     private static final String GAP = "longest time between two acknowledged writes: plain ZooKeeper";
@@ -29,7 +30,9 @@ final class ReadmeFiguresTest {
     private static final List<List<Cell>> FIGURES = List.of(
             List.of(new Cell(KUBERNETES, "`helm install`", "", Take.ALL)),
             List.of(new Cell(LOAD, "writes |", "ratio", Take.FIRST), new Cell(LOAD, "reads |", "ratio", Take.FIRST)),
-            List.of(new Cell(LOAD, "mix, 3 sessions", "ratio", Take.FIRST)),
+            List.of(
+                    new Cell(LOAD, "mix, 3 sessions", "ratio", Take.FIRST),
+                    new Cell(LOAD, "mix, 600 sessions", "ratio", Take.FIRST)),
             List.of(
                     new Cell(LOAD, "after the warm-up", "TLS", Take.FIRST),
                     new Cell(LOAD, "after the warm-up", "plaintext", Take.FIRST)),
@@ -44,16 +47,27 @@ final class ReadmeFiguresTest {
             List.of(
                     new Cell(LOSS, "leader stopped", "plain ZooKeeper | Arkeeper", Take.ALL),
                     new Cell(LOSS, "leader stopped", "plain ZooKeeper", Take.ALL)),
-            List.of(FROZEN, new Cell(LOSS, "leader frozen", GAP, Take.SECONDS)),
+            pauses("leader stopped"),
+            pauses("leader killed"),
+            pauses("leader frozen"),
             List.of(new Cell(KUBERNETES, "`arkeeper roll`", "", Take.SECONDS)),
-            List.of(new Cell("Members that join under load", "1,000,000 |", "both vote", Take.FIRST)));
+            List.of(
+                    new Cell(JOIN, "1,000,000 |", "both vote", Take.FIRST),
+                    new Cell(JOIN, "1,000,000 |", "longest time", Take.SECONDS)));
+
+    private static List<Cell> pauses(String row) {
+        return List.of(
+                new Cell(LOSS, row, GAP + " | Arkeeper", Take.ALL_SECONDS), new Cell(LOSS, row, GAP, Take.ALL_SECONDS));
+    }
 
     /** Which numbers of a cell the README repeats. */
     private enum Take {
         ALL,
         FIRST,
         /** The first, which the cell has in milliseconds. */
-        SECONDS
+        SECONDS,
+        /** The median and the worst, which the cell has in milliseconds. */
+        ALL_SECONDS
     }
 
     /** See {@link MeasurementsPage#cell}. */
@@ -64,6 +78,8 @@ final class ReadmeFiguresTest {
                 case ALL -> all;
                 case FIRST -> List.of(all.getFirst());
                 case SECONDS -> List.of(all.getFirst().movePointLeft(3));
+                case ALL_SECONDS ->
+                    all.stream().map(millis -> millis.movePointLeft(3)).toList();
             };
         }
     }
@@ -88,6 +104,22 @@ final class ReadmeFiguresTest {
             problem(rows.get(row).split("[|]", -1)[2], measured).ifPresent(problems::add);
         }
         assertThat(problems).as("the table of %s", file).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"README.md, leader is killed, slower than", "README.zh-CN.md, 被强制终止时, 比原版 ZooKeeper 慢"})
+    void whereWritesPauseLongerThanWithPlainZooKeeper_theTableSaysSo(String file, String row, String slower)
+            throws IOException {
+        List<Cell> killed = pauses("leader killed");
+        boolean isSlower = killed.getFirst()
+                        .figures()
+                        .getFirst()
+                        .compareTo(killed.getLast().figures().getFirst())
+                > 0;
+
+        assertThat(find(file, "(?m)^([|].*" + row + ".*)").contains(slower))
+                .as(file)
+                .isEqualTo(isSlower);
     }
 
     @ParameterizedTest

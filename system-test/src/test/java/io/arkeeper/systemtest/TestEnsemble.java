@@ -115,7 +115,18 @@ public final class TestEnsemble implements AutoCloseable {
     /** The same in another network and on small volumes, if given. */
     public static TestEnsemble started(
             Path root, int servers, int most, Optional<? extends PodNetwork> network, Optional<SmallVolumes> volumes) {
-        TestRelease release = TestRelease.of(most);
+        return started(root, servers, most, network, volumes, "{}");
+    }
+
+    /** The same with other values of the chart. */
+    public static TestEnsemble started(
+            Path root,
+            int servers,
+            int most,
+            Optional<? extends PodNetwork> network,
+            Optional<SmallVolumes> volumes,
+            String moreValues) {
+        TestRelease release = TestRelease.of(most).with(moreValues);
         return started(root, servers, network.isPresent() ? release.in(network.get()) : release, volumes);
     }
 

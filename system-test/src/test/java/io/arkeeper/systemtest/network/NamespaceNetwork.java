@@ -34,6 +34,10 @@ public final class NamespaceNetwork implements PodNetwork, AutoCloseable {
     private final Map<Integer, String> applied = new HashMap<>();
     private final Set<Link> cut = new HashSet<>();
     private final Set<Integer> withoutClients = new HashSet<>();
+    private final Set<Link> stalled = new HashSet<>();
+    private final Set<Integer> stalledFromClients = new HashSet<>();
+    private final Set<Integer> stalledToClients = new HashSet<>();
+    private final Set<Integer> discarding = new HashSet<>(); // members that have the route for marked packets
     private final Map<Integer, Integer> lossy = new HashMap<>();
     private final Set<Integer> slow = new HashSet<>();
     private final Thread atExit = new Thread(this::removeNamespaces);
@@ -197,6 +201,30 @@ public final class NamespaceNetwork implements PodNetwork, AutoCloseable {
         apply();
     }
 
+    /** From now on these links withhold their bytes, as a proxy can, while the opposite direction keeps flowing. */
+    public synchronized void stall(Set<Link> links) {
+        stalled.addAll(links);
+        apply();
+    }
+
+    /** The same for the bytes that clients send to this member. */
+    public synchronized void stallFromClients(int member) {
+        stalledFromClients.add(member);
+        apply();
+    }
+
+    /** The same for the bytes that this member sends to clients. */
+    public synchronized void stallToClients(int member) {
+        String family = families == Families.IPV4 ? "-4" : "-6";
+        String mark = PacketRules.DISCARDED;
+        if (discarding.add(member)) {
+            inside(namespace(member), "ip", family, "route", "add", "default", "dev", "lo", "table", mark);
+            inside(namespace(member), "ip", family, "rule", "add", "fwmark", mark, "table", mark);
+        }
+        stalledToClients.add(member);
+        apply();
+    }
+
     /** From now on every seventh packet from another member does not arrive at this one. */
     public synchronized void lose(int member) {
         lossy.put(member, 15);
@@ -213,6 +241,9 @@ public final class NamespaceNetwork implements PodNetwork, AutoCloseable {
     public synchronized void restore() {
         cut.clear();
         withoutClients.clear();
+        stalled.clear();
+        stalledFromClients.clear();
+        stalledToClients.clear();
         lossy.clear();
         apply();
         slow.forEach(member ->
@@ -232,7 +263,16 @@ public final class NamespaceNetwork implements PodNetwork, AutoCloseable {
     }
 
     private PacketRules rules() {
-        return new PacketRules(addresses, outside(), CLIENT_PORT, cut, withoutClients, lossy);
+        return new PacketRules(
+                addresses,
+                outside(),
+                CLIENT_PORT,
+                cut,
+                withoutClients,
+                stalled,
+                stalledFromClients,
+                stalledToClients,
+                lossy);
     }
 
     private List<String> discipline(int member, Slowness how) {

@@ -1,9 +1,14 @@
 package io.arkeeper.systemtest.network;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.arkeeper.core.MemberId;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +21,13 @@ import org.junit.jupiter.api.Test;
 final class NamespaceNetworkST {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1); // a packet takes microseconds
+
+    /** Answers each line with one byte, and prints the line's number. It ends if a stall blocks both directions. */
+    private static final String COUNTING_SERVER = """
+            alarm 20; $| = 1;
+            $client = IO::Socket::INET->new(LocalPort => 2181, Listen => 1)->accept;
+            while (<$client>) { print $client "."; print "$.\\n" }
+            """;
 
     private NamespaceNetwork network;
 
@@ -101,6 +113,27 @@ final class NamespaceNetworkST {
         network.restore();
         assertThat(heardBy(0)).containsExactly(1, 2);
         assertThat(heardBy(2)).containsExactly(0, 1);
+    }
+
+    @Test
+    void aStallWithholdsOneDirectionUntilItEnds() throws IOException {
+        MemberId id = MemberId.ofOrdinal(0);
+        List<String> command = in(0, "perl", "-MIO::Socket::INET", "-e", COUNTING_SERVER);
+        Process server = new ProcessBuilder(command).start();
+        try (Socket client = await().ignoreExceptions().until(() -> new Socket(network.address(id), 2181), _ -> true)) {
+            BufferedReader received = server.inputReader(UTF_8);
+            network.stallToClients(0);
+            for (int line = 1; line <= 100; line++) { // far more than TCP sends without an acknowledgement
+                client.getOutputStream().write(("x".repeat(10_000) + "\n").getBytes(UTF_8));
+                assertThat(received.readLine()).isEqualTo(Integer.toString(line));
+            }
+            assertThat(client.getInputStream().available()).isZero();
+
+            network.restore();
+            await().until(() -> client.getInputStream().available() == 100);
+        } finally {
+            server.destroyForcibly();
+        }
     }
 
     @Test

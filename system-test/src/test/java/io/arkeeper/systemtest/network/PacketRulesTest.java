@@ -12,7 +12,8 @@ final class PacketRulesTest {
     private static final List<String> ADDRESSES = List.of("198.18.0.1", "198.18.0.42", "198.18.0.3");
 
     private static PacketRules rules(Set<Link> cut, Set<Integer> withoutClients, Map<Integer, Integer> lossy) {
-        return new PacketRules(ADDRESSES, "198.18.0.254", 2181, cut, withoutClients, lossy);
+        return new PacketRules(
+                ADDRESSES, "198.18.0.254", 2181, cut, withoutClients, Set.of(), Set.of(), Set.of(), lossy);
     }
 
     @Test
@@ -21,6 +22,8 @@ final class PacketRulesTest {
                 *filter
                 :INPUT ACCEPT [0:0]
                 :OUTPUT ACCEPT [0:0]
+                COMMIT
+                *mangle
                 COMMIT
                 """);
     }
@@ -42,6 +45,8 @@ final class PacketRulesTest {
                 :OUTPUT ACCEPT [0:0]
                 -A INPUT -s 198.18.0.254 -p tcp --dport 2181 -j DROP
                 -A OUTPUT -d 198.18.0.254 -p tcp --sport 2181 -j DROP
+                COMMIT
+                *mangle
                 COMMIT
                 """);
     }

@@ -90,6 +90,11 @@ public final class CheckedWorkload {
                 .start(client));
     }
 
+    /** More clients, whose locks are checked with the others. */
+    IdleHolders idleHolders(long seedOfStep) {
+        return new IdleHolders(root + "/idle", history, seedOfStep);
+    }
+
     public void stop() throws InterruptedException {
         stop.countDown();
         for (Thread client : clients) {
@@ -113,11 +118,12 @@ public final class CheckedWorkload {
      * @param members the connect string of each member, by its name
      */
     public List<String> violations(Map<String, String> members) throws Exception {
-        return violations(members, List.of(), List.of());
+        return violations(members, List.of(), List.of(), Duration.ZERO);
     }
 
     /** @param doubts the periods in which a leader may not have known that there was another one */
-    List<String> violations(Map<String, String> members, List<Period> doubts, List<Freeze> freezes) throws Exception {
+    List<String> violations(Map<String, String> members, List<Period> doubts, List<Outage> outages, Duration syncLimit)
+            throws Exception {
         List<String> violations = new ArrayList<>(surprises());
         for (Map.Entry<String, String> member : members.entrySet()) {
             violations.addAll(inOneConnection(() -> lastLook(member.getKey(), member.getValue())));
@@ -134,7 +140,7 @@ public final class CheckedWorkload {
         WatchCheck.Result watched = WatchCheck.of(committed, history.watchingSessions());
         watches = watched.counts();
         violations.addAll(watched.violations());
-        LockCheck.Result locked = LockCheck.of(history.holds(), history.fencedWrites(), freezes);
+        LockCheck.Result locked = new LockCheck(outages, syncLimit).of(history.holds(), history.fencedWrites());
         locks = locked.counts();
         violations.addAll(locked.violations());
         return violations;
@@ -186,6 +192,7 @@ public final class CheckedWorkload {
                 make(client, root + "/alive");
                 make(client, root + "/barrier");
                 make(client, root + "/watch");
+                make(client, root + "/idle");
                 make(client, root + ChangeClient.WATCHED);
                 make(client, root + ChangeClient.JOURNAL);
                 for (String lock : LockClient.locks(root)) {

@@ -27,8 +27,17 @@ enum Fault {
     DEAFEN_LEADER("packets to the leader are dropped", 3, Need.LINKS),
     SPLIT_OFF_LEADER("a split with the leader on the small side", 3, Need.LINKS),
     SPLIT_OFF_FOLLOWERS("a split with the leader on the large side", 3, Need.LINKS),
+    STALL_TO_LEADER("a follower's bytes to the leader are withheld", 3, Need.LINKS),
+    STALL_FROM_LEADER("the leader's bytes to a follower are withheld", 3, Need.LINKS),
+    STALL_BETWEEN_FOLLOWERS("a follower's bytes to another follower are withheld", 3, Need.LINKS),
+    STALL_FROM_MAJORITY("a majority's bytes to the leader are withheld", 3, Need.LINKS),
+    STALL_TO_MAJORITY("the leader's bytes to a majority are withheld", 3, Need.LINKS),
+    STALL_FROM_CLIENTS("the clients' bytes to a member are withheld", 3, Need.LINKS),
+    STALL_TO_CLIENTS("a member's bytes to its clients are withheld", 3, Need.LINKS),
     LOSE_PACKETS("some packets to a member are dropped", 3, Need.LOSS),
     SLOW_DOWN("what a member sends arrives late", 3, Need.SLOWNESS),
+    SLOW_FSYNC_ONE("fsync of one is slow", 1, Need.COMPILER),
+    SLOW_FSYNC_ALL("fsync of all is slow", 1, Need.COMPILER),
     FILL_ONE("the disk of one is full", 1, Need.DISKS),
     FILL_ALL("all disks are full", 1, Need.DISKS);
 
@@ -38,6 +47,7 @@ enum Fault {
         LINKS,
         LOSS,
         SLOWNESS,
+        COMPILER,
         DISKS;
 
         boolean isOfTheNetwork() {
@@ -54,7 +64,12 @@ enum Fault {
             SILENCE_LEADER,
             DEAFEN_LEADER,
             SPLIT_OFF_LEADER,
-            SPLIT_OFF_FOLLOWERS);
+            SPLIT_OFF_FOLLOWERS,
+            STALL_TO_LEADER,
+            STALL_FROM_LEADER,
+            STALL_BETWEEN_FOLLOWERS,
+            STALL_FROM_MAJORITY,
+            STALL_TO_MAJORITY);
 
     private final String words;
     private final int servers;
@@ -87,6 +102,11 @@ enum Fault {
 
     boolean isOfTheLeader() {
         return OF_THE_LEADER.contains(this);
+    }
+
+    /** Whether members and clients notice it only by a timeout. */
+    boolean isSilent() {
+        return castsDoubtOnTheLeader() || need == Need.COMPILER;
     }
 
     /** Whether a leader may continue without knowing that there is another one. */

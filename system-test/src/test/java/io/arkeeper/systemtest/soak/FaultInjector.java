@@ -1,48 +1,56 @@
 package io.arkeeper.systemtest.soak;
 
+import io.arkeeper.systemtest.SlowFsync;
 import io.arkeeper.systemtest.SmallVolumes;
 import io.arkeeper.systemtest.TestEnsemble;
 import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Causes the faults of a {@link Step}, and heals the ensemble. */
 final class FaultInjector {
 
+    private static final String TICK = "tickTimeMs";
+    private static final Duration DEFAULT_TICK = Duration.ofSeconds(2);
+    private static final Duration SHORT_TICK = Duration.ofMillis(500); // the longest that a Setting leads to
+    private static final int SYNC_TICKS = 5;
+
     private final TestEnsemble ensemble;
     private final Optional<NamespaceNetwork> network;
+    private final Optional<SlowFsync> fsync;
     private final List<Fault> happened = new ArrayList<>();
     private final List<Period> doubts = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
-    private final List<Freeze> freezes = new ArrayList<>();
-    private final Map<String, Long> paused = new HashMap<>(); // since when
+    private final List<Outage> outages = new ArrayList<>();
+    private final List<Outage> unhealed = new ArrayList<>();
+    private final Set<String> paused = new HashSet<>();
     private final Set<Integer> sizes = new TreeSet<>();
+    private Duration tick = SHORT_TICK;
     private int pairs;
     private OptionalLong inDoubtSince = OptionalLong.empty();
     private Optional<Setting> setting = Optional.empty();
     private volatile int servers; // also read by clients
 
-    /**
-     * @param network the network whose links can be cut, if there is one
-     * @param servers the current number of members
-     */
-    FaultInjector(TestEnsemble ensemble, Optional<NamespaceNetwork> network, int servers) {
+    /** @param servers the current number of members */
+    FaultInjector(TestEnsemble ensemble, SoakEnvironment environment, int servers) {
         this.ensemble = ensemble;
-        this.network = network;
+        this.network = environment.network();
+        this.fsync = environment.fsync();
         this.servers = servers;
         this.sizes.add(servers);
     }
@@ -75,8 +83,12 @@ final class FaultInjector {
         return List.copyOf(doubts);
     }
 
-    List<Freeze> freezes() {
-        return List.copyOf(freezes);
+    List<Outage> outages() {
+        return List.copyOf(outages);
+    }
+
+    Duration syncLimit() {
+        return tick.multipliedBy(SYNC_TICKS);
     }
 
     List<String> violations() {
@@ -102,19 +114,36 @@ final class FaultInjector {
         }
     }
 
-    /** Scales the ensemble to the size at the start of a schedule. */
-    void begin(int wanted) {
-        if (wanted != servers) {
-            scale(wanted);
+    /** Gives the ensemble the size and the ticks at the start of a schedule. */
+    void begin(Schedule schedule) throws IOException {
+        if (schedule.servers() != servers) {
+            scale(schedule.servers());
         }
         heal();
+        tick = schedule.defaultTicks() ? DEFAULT_TICK : SHORT_TICK;
+        boolean hasDefaultTicks = Long.parseLong(ensemble.memberProperties().get(TICK)) == DEFAULT_TICK.toMillis();
+        if (hasDefaultTicks != schedule.defaultTicks()) {
+            Setting ticks = new Setting(TICK, "tickTime", Long.toString(tick.toMillis()));
+            Setting init = new Setting("initTicks", "initLimit", schedule.defaultTicks() ? "10" : "20");
+            ensemble.changeMemberProperties(properties -> init.in(ticks.in(properties)));
+            members().parallelStream().forEach(ensemble::stop);
+            heal();
+        }
     }
 
     /** Ends all faults, and waits until all members are ready and know the same voters. */
-    void heal() {
+    void heal() throws IOException {
         network.ifPresent(NamespaceNetwork::restore);
+        if (fsync.isPresent()) {
+            fsync.get().restore();
+        }
         paused.forEach(this::resume);
         paused.clear();
+        for (Outage outage : unhealed) {
+            Period period = new Period(outage.period().begin(), System.nanoTime());
+            outages.add(new Outage(outage.address(), outage.kind(), period));
+        }
+        unhealed.clear();
         ensemble.pods().restoreNames();
         ensemble.names().forEach(pod -> SmallVolumes.free(ensemble.pods().data(pod)));
         members().forEach(ensemble.pods()::start);
@@ -166,15 +195,34 @@ final class FaultInjector {
                 waitABit(step.after().toMillis());
                 scale(step.servers());
             }
-            case CUT_LINK, CUT_ONE_WAY, LOSE_PACKETS, SLOW_DOWN -> troubleOneOf(fault, pick);
-            case ISOLATE_LEADER -> isolate(ordinal(first));
-            case ISOLATE_FOLLOWER -> isolate(ordinal(other));
-            case SILENCE_LEADER -> links().cut(Link.from(ordinal(first), servers));
-            case DEAFEN_LEADER -> links().cut(Link.to(ordinal(first), servers));
-            case SPLIT_OFF_LEADER -> links().cut(Link.split(minority(ordinal(first), true, pick), servers));
+            case CUT_LINK, CUT_ONE_WAY, LOSE_PACKETS, SLOW_DOWN -> troubleOneOf(fault, leader, pick);
+            case ISOLATE_LEADER -> isolate(ordinal(first), leader);
+            case ISOLATE_FOLLOWER -> isolate(ordinal(other), leader);
+            case SILENCE_LEADER -> cut(Link.from(ordinal(first), servers), leader);
+            case DEAFEN_LEADER -> cut(Link.to(ordinal(first), servers), leader);
+            case SPLIT_OFF_LEADER -> cut(Link.split(minority(ordinal(first), true, pick), servers), leader);
+            case SPLIT_OFF_FOLLOWERS -> cut(Link.split(minority(ordinal(first), false, pick), servers), leader);
+            case STALL_TO_LEADER -> stall(Set.of(new Link(ordinal(other), ordinal(first))), leader);
+            case STALL_FROM_LEADER -> stall(Set.of(new Link(ordinal(first), ordinal(other))), leader);
+            case STALL_BETWEEN_FOLLOWERS -> {
+                List<Integer> followers = allBut(ordinal(first), pick);
+                stall(Set.of(new Link(followers.get(0), followers.get(1))), leader);
+            }
+            case STALL_FROM_MAJORITY, STALL_TO_MAJORITY -> {
+                int own = ordinal(first);
+                stall(
+                        allBut(own, pick).stream()
+                                .limit(servers / 2 + 1)
+                                .map(one -> fault == Fault.STALL_TO_MAJORITY ? new Link(own, one) : new Link(one, own))
+                                .collect(Collectors.toSet()),
+                        leader);
+            }
+            case STALL_FROM_CLIENTS -> silence(ordinal(any(awake, pick)), links()::stallFromClients);
+            case STALL_TO_CLIENTS -> silence(ordinal(any(awake, pick)), links()::stallToClients);
+            case SLOW_FSYNC_ONE -> delayFsync(List.of(any(awake, pick)));
+            case SLOW_FSYNC_ALL -> delayFsync(members());
             case FILL_ONE -> fill(any(awake, pick));
             case FILL_ALL -> awake.forEach(this::fill);
-            case SPLIT_OFF_FOLLOWERS -> links().cut(Link.split(minority(ordinal(first), false, pick), servers));
         }
         happened.add(fault);
         return true;
@@ -189,15 +237,17 @@ final class FaultInjector {
         List<String> running = ensemble.running();
         return members().stream()
                 .filter(running::contains)
-                .filter(pod -> !paused.containsKey(pod))
+                .filter(pod -> !paused.contains(pod))
                 .toList();
     }
 
-    private String leader() {
-        return ensemble.leaderAmong(awake()).orElseGet(() -> {
-            heal();
-            return ensemble.awaitLeader(members());
-        });
+    private String leader() throws IOException {
+        Optional<String> leader = ensemble.leaderAmong(awake());
+        if (leader.isPresent()) {
+            return leader.get();
+        }
+        heal();
+        return ensemble.awaitLeader(members());
     }
 
     private int ordinal(String pod) {
@@ -208,30 +258,81 @@ final class FaultInjector {
         return network.orElseThrow(() -> new IllegalStateException("links cannot be cut here, and yet it was planned"));
     }
 
-    private void troubleOneOf(Fault fault, Random pick) {
+    private void troubleOneOf(Fault fault, Optional<String> leader, Random pick) {
         int one = pick.nextInt(servers);
         int other = (one + 1 + pick.nextInt(servers - 1)) % servers;
         switch (fault) {
-            case CUT_LINK -> links().cut(Link.between(one, other));
-            case CUT_ONE_WAY -> links().cut(Set.of(new Link(one, other)));
+            case CUT_LINK -> cut(Link.between(one, other), leader);
+            case CUT_ONE_WAY -> cut(Set.of(new Link(one, other)), leader);
             case LOSE_PACKETS -> links().lose(one);
             case SLOW_DOWN -> links().slowDown(one);
             default -> throw new IllegalArgumentException(fault.name());
         }
+        if (fault == Fault.LOSE_PACKETS || fault == Fault.SLOW_DOWN) { // it may be the leader, or become it
+            IntStream.range(0, servers).forEach(member -> note(member, Outage.Kind.LOSSY));
+        }
     }
 
-    private void isolate(int member) {
-        links().cut(Link.split(Set.of(member), servers));
-        links().cutFromClients(member);
+    private void isolate(int member, Optional<String> leader) {
+        cut(Link.split(Set.of(member), servers), leader);
+        silence(member, links()::cutFromClients);
+    }
+
+    private void silence(int member, IntConsumer fault) {
+        fault.accept(member);
+        note(member, Outage.Kind.SILENT);
+    }
+
+    private void cut(Set<Link> cut, Optional<String> leader) {
+        links().cut(cut);
+        for (int follower : cutFromLeader(cut, leader)) {
+            boolean hears = cut.stream().noneMatch(link -> link.to() == follower);
+            note(follower, hears ? Outage.Kind.DROPPED_TO_LEADER : Outage.Kind.CUT_FROM_LEADER);
+        }
+    }
+
+    private void stall(Set<Link> stalled, Optional<String> leader) {
+        links().stall(stalled);
+        cutFromLeader(stalled, leader).forEach(follower -> note(follower, Outage.Kind.CUT_FROM_LEADER));
+    }
+
+    /** The followers that lose a leader which keeps its majority. During an election, that may be any end of a link. */
+    private Set<Integer> cutFromLeader(Set<Link> broken, Optional<String> leader) {
+        Optional<Integer> own = leader.map(this::ordinal);
+        Set<Integer> followers = broken.stream()
+                .map(link -> List.of(link.from(), link.to()))
+                .filter(ends -> own.map(ends::contains).orElse(true))
+                .flatMap(List::stream)
+                .filter(end -> !own.equals(Optional.of(end)))
+                .collect(Collectors.toSet());
+        return own.isEmpty() || followers.size() <= servers / 2 ? followers : Set.of();
+    }
+
+    private void note(int member, Outage.Kind kind) {
+        long now = System.nanoTime();
+        unhealed.add(new Outage(ensemble.pods().address(ensemble.pod(member)), kind, new Period(now, now)));
+    }
+
+    /** 2.5 s with the default ticks: longer than a tick, but within {@code syncLimit}. */
+    private void delayFsync(List<String> pods) throws IOException {
+        for (String pod : pods) {
+            fsync.orElseThrow().delay(pod, syncLimit().dividedBy(4));
+        }
+    }
+
+    /** The other members, in a random order. */
+    private List<Integer> allBut(int certain, Random pick) {
+        List<Integer> others = IntStream.range(0, servers)
+                .filter(member -> member != certain)
+                .boxed()
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(others, pick);
+        return others;
     }
 
     /** The largest minority, with or without a certain member. */
     private Set<Integer> minority(int certain, boolean withIt, Random pick) {
-        List<Integer> candidates = IntStream.range(0, servers)
-                .filter(member -> member != certain)
-                .boxed()
-                .collect(Collectors.toCollection(ArrayList::new));
-        Collections.shuffle(candidates, pick);
+        List<Integer> candidates = allBut(certain, pick);
         if (withIt) {
             candidates.addFirst(certain);
         }
@@ -240,17 +341,16 @@ final class FaultInjector {
 
     private boolean pause(String pod) {
         try {
-            long since = System.nanoTime();
             ensemble.pods().pause(pod);
-            paused.put(pod, since);
+            paused.add(pod);
+            note(ordinal(pod), Outage.Kind.FROZEN);
             return true;
         } catch (IllegalStateException e) {
             return false; // an earlier fault ended it just now
         }
     }
 
-    private void resume(String pod, long since) {
-        freezes.add(new Freeze(ensemble.pods().address(pod), new Period(since, System.nanoTime())));
+    private void resume(String pod) {
         try {
             ensemble.pods().resume(pod);
         } catch (IllegalStateException e) {

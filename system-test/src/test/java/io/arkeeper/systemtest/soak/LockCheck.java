@@ -6,44 +6,49 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.zookeeper.server.util.ZxidUtils;
 
 /**
  * Checks the lock recipe: a client has given up a lock before the next one believes that it has it, and writes that check
  * the lock's znode are committed in the order of the holders.
  *
- * <p>The first rests on time, also in plain ZooKeeper. A session expires one timeout after the leader last heard of it.
- * A member that the leader does not hear answers for up to twice {@code syncLimit}: the leader waits once, and then the
- * member. It then closes its connections, which is in time for {@link LockClient#SESSION}. So plain ZooKeeper allows two
- * holders in only two cases, which are counted and are no violation:
+ * <p>The first rests on time, also in plain ZooKeeper. A session expires one timeout after the leader last heard of it,
+ * and a member that the leader does not hear keeps answering pings until it notices that. So two holders are counted,
+ * and are no violation, only if the next one has the lock before plain ZooKeeper would have disconnected the first:
  *
  * <ul>
- *   <li>The member falls silent instead of closing. The client waits two thirds of the timeout from its last answer.
- *   <li>The member was frozen, and answers for another {@code syncLimit} when it continues.
+ *   <li>A follower that is cut from its leader closes its connections after {@code syncLimit}, or after twice that
+ *       time if its packets are dropped. An idle session can end after two thirds of its timeout, so with a
+ *       {@code syncLimit} of 10 s this concerns sessions below about 16 s.
+ *   <li>A member that was frozen answers for another {@code syncLimit} when it continues.
+ *   <li>If such a member falls silent instead of closing, its client waits for two thirds of the session timeout.
  * </ul>
  *
- * Nothing excuses the order of writes.
+ * <p>A leader that is cut from its majority also answers for {@code syncLimit}, but that excuses nothing. It commits no
+ * end of a session, and plain ZooKeeper elects its successor only after the same time. Nothing excuses the order of
+ * writes.
  */
 final class LockCheck {
 
-    /** These two are the longest that {@link Setting} leads to. */
-    private static final long TICK = Duration.ofMillis(500).toNanos();
-
-    private static final long SYNC_LIMIT = 5 * TICK;
-    private static final long SESSION = LockClient.SESSION.toNanos();
-    private static final long READ_TIMEOUT = SESSION * 2 / 3;
-
-    /** From a client's last answer to the earliest end of its session. A member reports its clients within a tick. */
-    private static final long SAFE = SESSION - 2 * SYNC_LIMIT - TICK - LockClient.PAUSE.toNanos();
+    /** For a busy machine to notice a timeout and to close a connection. */
+    private static final long CLOSING = Duration.ofSeconds(1).toNanos();
 
     /**
      * A time in which a client believed that it had a lock, on one connection.
      *
-     * @param token the sequence number of its znode
+     * @param token grows from one holder of the lock to the next
+     * @param timeout of its session
      * @param address of its member
-     * @param lastAnswer when its member last answered
      */
-    record Hold(String lock, int token, long session, String address, long begin, long lastAnswer, long end) {}
+    record Hold(String lock, int token, long session, Duration timeout, String address, long begin, long end) {
+
+        /** The silence after which ZooKeeper's library disconnects. */
+        long readTimeout() {
+            return timeout.toNanos() * 2 / 3;
+        }
+    }
 
     /** An acknowledged write in one transaction with a check that the holder's znode exists. */
     record FencedWrite(String lock, int token, long zxid, long acknowledged) {}
@@ -63,9 +68,15 @@ final class LockCheck {
 
     record Result(List<String> violations, Counts counts) {}
 
-    private LockCheck() {}
+    private final List<Outage> outages;
+    private final long syncLimit;
 
-    static Result of(List<Hold> holds, List<FencedWrite> writes, List<Freeze> freezes) {
+    LockCheck(List<Outage> outages, Duration syncLimit) {
+        this.outages = outages;
+        this.syncLimit = syncLimit.toNanos();
+    }
+
+    Result of(List<Hold> holds, List<FencedWrite> writes) {
         List<String> violations = new ArrayList<>();
         long excused = 0;
         for (Hold first : holds) {
@@ -73,7 +84,7 @@ final class LockCheck {
                 if (!overlap(first, next)) {
                     continue;
                 }
-                if (fellSilent(first, next) || wasFrozen(first, next, freezes)) {
+                if (plainZooKeeperAllows(first, next)) {
                     excused++;
                 } else {
                     violations.add(twoHolders(first, next));
@@ -92,34 +103,71 @@ final class LockCheck {
                 && first.end() > next.begin();
     }
 
-    private static boolean fellSilent(Hold first, Hold next) {
-        long silence = first.end() - first.lastAnswer();
-        return Math.abs(silence - READ_TIMEOUT) <= TICK && next.begin() - first.lastAnswer() >= SAFE;
+    private boolean plainZooKeeperAllows(Hold first, Hold next) {
+        long bothSince = Math.max(first.begin(), next.begin());
+        return outagesOf(first)
+                .flatMap(outage -> answersUnheard(outage, first).stream())
+                .anyMatch(
+                        unheard -> unheard.begin() <= bothSince && bothSince <= disconnected(first, unheard) + CLOSING);
     }
 
-    /** The session cannot end earlier than if the member had stopped answering when it froze. */
-    private static boolean wasFrozen(Hold first, Hold next, List<Freeze> freezes) {
-        return freezes.stream()
-                .filter(freeze -> freeze.address().equals(first.address()))
-                .map(Freeze::period)
-                .anyMatch(frozen -> first.begin() <= frozen.end()
-                        && first.lastAnswer() >= frozen.end()
-                        && first.end() <= frozen.end() + SYNC_LIMIT + TICK
-                        && next.begin() - frozen.begin() >= SAFE);
+    private Stream<Outage> outagesOf(Hold hold) {
+        return outages.stream().filter(outage -> outage.address().equals(hold.address()));
     }
 
-    private static String twoHolders(Hold first, Hold next) {
-        return ("%s had two holders: counted from when number %d got it at %s, number %d at %s got it at %d ms, was last"
-                        + " answered at %d ms and gave it up at %d ms")
+    /** From when the leader may not hear of a client until plain ZooKeeper closes the client's connection. */
+    private Optional<Period> answersUnheard(Outage outage, Hold hold) {
+        long begin = outage.period().begin();
+        Period untilNoticedAfterwards = new Period(begin, outage.period().end() + syncLimit);
+        return switch (outage.kind()) {
+            case CUT_FROM_LEADER -> Optional.of(new Period(begin, begin + syncLimit));
+            case DROPPED_TO_LEADER -> Optional.of(new Period(begin, begin + 2 * syncLimit));
+            case FROZEN -> Optional.of(untilNoticedAfterwards);
+            // like dropped packets, from any moment of the fault on
+            case LOSSY -> Optional.of(untilNoticedAfterwards).filter(_ -> hold.readTimeout() <= 2 * syncLimit);
+            case SILENT -> Optional.empty();
+        };
+    }
+
+    /** When a client of plain ZooKeeper is disconnected at the latest. */
+    private long disconnected(Hold hold, Period unheard) {
+        return outagesOf(hold)
+                .filter(outage -> outage.kind() == Outage.Kind.SILENT || outage.kind() == Outage.Kind.FROZEN)
+                .map(Outage::period)
+                .filter(silent -> silent.begin() >= hold.begin() && silent.begin() <= unheard.end())
+                .filter(silent -> silent.end() >= unheard.begin())
+                .mapToLong(silent -> {
+                    long timedOut = silent.begin() + hold.readTimeout();
+                    return timedOut <= silent.end() ? timedOut : Math.max(timedOut, unheard.end());
+                })
+                .max()
+                .orElse(unheard.end());
+    }
+
+    private String twoHolders(Hold first, Hold next) {
+        List<String> faults = outagesOf(first)
+                .filter(outage -> outage.period().begin() <= first.end()
+                        && outage.period().end() >= first.begin())
+                .map(outage -> "%s at %d ms"
+                        .formatted(
+                                outage.kind(), millisAfter(next, outage.period().begin())))
+                .toList();
+        return ("%s had two holders: counted from when number %d got it at %s, number %d at %s, with a session of %d s,"
+                        + " got it at %d ms and gave it up at %d ms; faults of its member: %s")
                 .formatted(
                         first.lock(),
                         next.token(),
                         next.address(),
                         first.token(),
                         first.address(),
-                        Duration.ofNanos(first.begin() - next.begin()).toMillis(),
-                        Duration.ofNanos(first.lastAnswer() - next.begin()).toMillis(),
-                        Duration.ofNanos(first.end() - next.begin()).toMillis());
+                        first.timeout().toSeconds(),
+                        millisAfter(next, first.begin()),
+                        millisAfter(next, first.end()),
+                        faults);
+    }
+
+    private static long millisAfter(Hold hold, long time) {
+        return Duration.ofNanos(time - hold.begin()).toMillis();
     }
 
     private static List<String> outOfOrder(List<FencedWrite> writes) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.systemtest.soak.LockCheck.FencedWrite;
 import io.arkeeper.systemtest.soak.LockCheck.Hold;
+import io.arkeeper.systemtest.soak.Outage.Kind;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,68 +13,82 @@ import org.junit.jupiter.api.Test;
 final class LockCheckTest {
 
     private static final long MILLI = 1_000_000;
-    private static final Hold NEXT = hold(2, 8_000, 20_000, 20_000);
+    private static final Duration SESSION = Duration.ofSeconds(18);
+    private static final Duration SYNC_LIMIT = Duration.ofSeconds(10);
+    private static final LockCheck WITHOUT_FAULTS = new LockCheck(List.of(), SYNC_LIMIT);
+    private static final Hold NEXT = hold(2, 8_000, 20_000);
 
-    private static Hold hold(int token, long begin, long lastAnswer, long end) {
-        return new Hold("/l", token, token, "zk-" + token, begin * MILLI, lastAnswer * MILLI, end * MILLI);
+    private static Hold hold(int token, long begin, long end) {
+        return new Hold("/l", token, token, SESSION, "zk-" + token, begin * MILLI, end * MILLI);
     }
 
-    private static Freeze freeze(String member, long begin, long end) {
-        return new Freeze(member, new Period(begin * MILLI, end * MILLI));
+    private static Outage outage(Kind kind, long begin, long end) {
+        return new Outage("zk-1", kind, new Period(begin * MILLI, end * MILLI));
     }
 
-    private static LockCheck.Result beforeNext(Hold first, Freeze... freezes) {
-        return LockCheck.of(List.of(NEXT, first), List.of(), List.of(freezes));
+    private static List<String> beforeNext(Hold first) {
+        return WITHOUT_FAULTS.of(List.of(NEXT, first), List.of()).violations();
+    }
+
+    /** Whether the next holder may get the lock at this time, while a client of zk-1 keeps it. */
+    private static boolean isExcused(long next, Outage... outages) {
+        LockCheck.Result result = new LockCheck(List.of(outages), SYNC_LIMIT)
+                .of(List.of(hold(1, -5_000, 60_000), hold(2, next, next)), List.of());
+        assertThat(result.violations().size() + result.counts().excused()).isOne();
+        return result.violations().isEmpty();
     }
 
     @Test
     void holdersInTurnAndOfOtherLocksAreCorrect() {
-        Hold other = new Hold("/other", 1, 7, "zk-1", 0, 9_000 * MILLI, 9_000 * MILLI);
+        Hold other = new Hold("/other", 1, 7, SESSION, "zk-1", 0, 9_000 * MILLI);
 
-        assertThat(LockCheck.of(
-                        List.of(hold(1, 0, 10, 10), hold(1, 20, 7_000, 8_000), NEXT, other), List.of(), List.of()))
+        assertThat(WITHOUT_FAULTS.of(List.of(hold(1, 0, 10), hold(1, 20, 8_000), NEXT, other), List.of()))
                 .isEqualTo(new LockCheck.Result(List.of(), new LockCheck.Counts(4, 0, 0, 0)));
     }
 
     @Test
     void twoHoldersAreFound() {
-        assertThat(beforeNext(hold(1, 0, 7_900, 8_001)).violations())
+        assertThat(beforeNext(hold(1, 0, 8_001)))
                 .containsExactly(
-                        "/l had two holders: counted from when number 2 got it at zk-2, number 1 at zk-1 got it at"
-                                + " -8000 ms, was last answered at -100 ms and gave it up at 1 ms");
-        assertThat(beforeNext(hold(1, 21_000, 22_000, 22_000)).violations())
+                        "/l had two holders: counted from when number 2 got it at zk-2, number 1 at zk-1, with a session"
+                                + " of 18 s, got it at -8000 ms and gave it up at 1 ms; faults of its member: []");
+        assertThat(beforeNext(hold(1, 21_000, 22_000)))
                 .as("an earlier one returns")
                 .hasSize(1);
-        assertThat(beforeNext(new Hold("/l", 2, 7, "zk-1", 0, MILLI, MILLI)).violations())
+        assertThat(beforeNext(new Hold("/l", 2, 7, SESSION, "zk-1", 0, MILLI)))
                 .as("one number")
                 .hasSize(1);
     }
 
     @Test
-    void silenceExcusesOnlyAfterAnswersThatPlainZooKeeperMayGive() {
-        assertThat(beforeNext(hold(1, 0, 4_000, 9_333)))
-                .isEqualTo(new LockCheck.Result(List.of(), new LockCheck.Counts(2, 0, 0, 1)));
-        assertThat(beforeNext(hold(1, 0, 7_000, 12_333)).violations())
-                .as("answered for too long")
-                .hasSize(1);
-        assertThat(beforeNext(hold(1, 0, 5_500, 8_200)).violations())
-                .as("closed too late")
-                .hasSize(1);
-        assertThat(beforeNext(hold(1, 0, 4_000, 12_000)).violations())
-                .as("only pings were answered")
-                .hasSize(1);
+    void aCutExcusesOnlyItsFollowerAndOnlyUntilPlainZooKeeperCloses() {
+        Outage cut = outage(Kind.CUT_FROM_LEADER, 0, 30_000);
+        Outage dropped = outage(Kind.DROPPED_TO_LEADER, 0, 30_000);
+
+        assertThat(isExcused(9_000, cut)).isTrue();
+        assertThat(isExcused(12_000, cut)).isFalse();
+        assertThat(isExcused(-1, cut)).isFalse();
+        assertThat(isExcused(9_000, new Outage("zk-3", cut.kind(), cut.period())))
+                .isFalse();
+        assertThat(isExcused(19_000, dropped)).isTrue();
+        assertThat(isExcused(22_000, dropped)).isFalse();
     }
 
     @Test
-    void aFreezeExcusesOnlyItsMemberAndOnlyForSyncLimit() {
-        Hold first = hold(1, 0, 8_200, 8_300);
+    void silenceExcusesOnlyAfterAnswersThatPlainZooKeeperMayGive() {
+        Outage cut = outage(Kind.CUT_FROM_LEADER, 0, 30_000);
 
-        assertThat(beforeNext(first, freeze("zk-1", 1_000, 6_000)))
-                .isEqualTo(new LockCheck.Result(List.of(), new LockCheck.Counts(2, 0, 0, 1)));
-        assertThat(beforeNext(first, freeze("zk-3", 1_000, 6_000)).violations()).hasSize(1);
-        assertThat(beforeNext(first, freeze("zk-1", 1_000, 5_000)).violations()).hasSize(1);
-        assertThat(beforeNext(first, freeze("zk-1", 7_000, 8_000)).violations()).hasSize(1);
-        assertThat(beforeNext(first, freeze("zk-1", 1_000, 9_000)).violations()).hasSize(1);
+        assertThat(isExcused(20_000, cut, outage(Kind.SILENT, 9_000, 30_000))).isTrue();
+        assertThat(isExcused(23_000, cut, outage(Kind.SILENT, 9_000, 30_000))).isFalse();
+        assertThat(isExcused(20_000, cut, outage(Kind.SILENT, 12_000, 30_000))).isFalse();
+        assertThat(isExcused(10_000, outage(Kind.SILENT, 9_000, 30_000))).isFalse();
+    }
+
+    @Test
+    void aFreezeExcusesForSyncLimitIfTheClientOutlastsIt() {
+        assertThat(isExcused(17_000, outage(Kind.FROZEN, 0, 8_000))).isTrue();
+        assertThat(isExcused(20_000, outage(Kind.FROZEN, 0, 8_000))).isFalse();
+        assertThat(isExcused(17_000, outage(Kind.FROZEN, 0, 15_000))).isFalse();
     }
 
     @Test
@@ -83,7 +99,7 @@ final class LockCheckTest {
                 new FencedWrite("/l", 1, 5, 0),
                 new FencedWrite("/other", 1, 8, 0));
 
-        assertThat(LockCheck.of(List.of(), writes, List.of()).violations())
+        assertThat(WITHOUT_FAULTS.of(List.of(), writes).violations())
                 .containsExactly("/l: number 1 wrote at 0x7, after number 2");
     }
 
@@ -92,11 +108,10 @@ final class LockCheckTest {
         List<FencedWrite> writes =
                 List.of(new FencedWrite("/l", 1, 5, MILLI), new FencedWrite("/l", 1, (1L << 32) + 1, 9 * MILLI));
 
-        assertThat(LockCheck.of(List.of(hold(1, 0, 10, 10)), writes, List.of())
-                        .counts()
-                        .kept())
+        assertThat(WITHOUT_FAULTS.of(List.of(hold(1, 0, 10)), writes).counts().kept())
                 .isOne();
-        assertThat(LockCheck.of(List.of(hold(1, 0, 2, 2), hold(1, 8, 10, 10)), writes, List.of())
+        assertThat(WITHOUT_FAULTS
+                        .of(List.of(hold(1, 0, 2), hold(1, 8, 10)), writes)
                         .counts()
                         .kept())
                 .isZero();

@@ -26,16 +26,15 @@ import org.apache.zookeeper.ZooKeeper;
  * A client that takes a lock by ZooKeeper's recipe, keeps it for some seconds, and releases it by closing its session.
  * Like Curator's {@code LeaderLatch}, it gives the lock up when it is disconnected, and looks again when it is connected.
  *
- * <p>It seldom writes, so a member can keep its connection through an election. It reads to learn when its member last
- * answered, but no answer makes it give up the lock. Every second session knows only one member, so that some expire.
+ * <p>It seldom writes, so a member can keep its connection through an election. It keeps
+ * reading, but no answer makes it give up the lock. Every second session knows only one member, so that some expire.
  */
 final class LockClient implements Runnable {
 
-    /** The longest that the ticks of a test allow. */
-    static final Duration SESSION = Duration.ofSeconds(8);
+    /** Members lower them to 20 ticks. */
+    private static final int[] SESSION_SECONDS = {4, 6, 8, 12, 18, 27, 40};
 
-    static final Duration PAUSE = Duration.ofMillis(400);
-
+    private static final Duration PAUSE = Duration.ofMillis(400);
     private static final int LOCKS = 3;
     private static final int MOST_READS = 60; // while it has the lock
     private static final int READS_A_WRITE = 8;
@@ -65,7 +64,8 @@ final class LockClient implements Runnable {
     public void run() {
         while (stop.getCount() > 0) {
             Belief belief = new Belief();
-            try (Client client = new Client(someServers(), belief)) {
+            try (Client client =
+                    new Client(someServers(), SESSION_SECONDS[random.nextInt(SESSION_SECONDS.length)], belief)) {
                 try {
                     contend(client, belief);
                 } finally {
@@ -93,11 +93,14 @@ final class LockClient implements Runnable {
         for (int done = 0; done < reads && stop.getCount() > 0; ) {
             try {
                 int disconnects = belief.disconnects();
-                int lowest = client.getChildren(lock, true).stream()
+                int lowest = client.getChildren(lock, false).stream()
                         .mapToInt(Integer::parseInt)
                         .min()
                         .orElse(-1);
-                if (belief.answered(disconnects, lowest == token, token, client) && done++ % READS_A_WRITE == 0) {
+                if (!belief.answered(disconnects, lowest == token, token, client)) {
+                    // A holder has no watch: an event would hide from its library that its requests are not answered.
+                    client.exists("%s/%010d".formatted(lock, lowest), lowest < token);
+                } else if (done++ % READS_A_WRITE == 0) {
                     write(client, own, token);
                 }
             } catch (KeeperException.ConnectionLossException e) {
@@ -141,10 +144,9 @@ final class LockClient implements Runnable {
         /** Returns whether it has the lock. An answer from before a disconnect does not count. */
         private synchronized boolean answered(int disconnectsBefore, boolean lowest, int token, Client client) {
             long now = System.nanoTime();
-            if (disconnectsBefore == disconnects && (lowest || hold.isPresent())) {
-                String address = hold.map(Hold::address).orElseGet(client::address);
-                long begin = hold.map(Hold::begin).orElse(now);
-                hold = Optional.of(new Hold(lock, token, client.getSessionId(), address, begin, now, now));
+            if (disconnectsBefore == disconnects && lowest && hold.isEmpty()) {
+                Duration timeout = Duration.ofMillis(client.getSessionTimeout());
+                hold = Optional.of(new Hold(lock, token, client.getSessionId(), timeout, client.address(), now, now));
             }
             return hold.isPresent();
         }
@@ -152,8 +154,8 @@ final class LockClient implements Runnable {
         private synchronized void giveUp() {
             long now = System.nanoTime();
             disconnects++;
-            hold.ifPresent(held -> history.add(new Hold(
-                    lock, held.token(), held.session(), held.address(), held.begin(), held.lastAnswer(), now)));
+            hold.ifPresent(held -> history.add(
+                    new Hold(lock, held.token(), held.session(), held.timeout(), held.address(), held.begin(), now)));
             hold = Optional.empty();
         }
     }
@@ -161,8 +163,8 @@ final class LockClient implements Runnable {
     /** ZooKeeper's client, which tells only a subclass where it is connected. */
     private static final class Client extends ZooKeeper {
 
-        private Client(String servers, Watcher watcher) throws IOException {
-            super(servers, Math.toIntExact(SESSION.toMillis()), watcher);
+        private Client(String servers, int seconds, Watcher watcher) throws IOException {
+            super(servers, seconds * 1000, watcher);
         }
 
         private String address() {

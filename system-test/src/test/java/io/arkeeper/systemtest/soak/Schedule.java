@@ -13,22 +13,29 @@ import java.util.stream.IntStream;
  * The steps of a round. They depend only on the seed, so that a failed round can be repeated.
  *
  * @param servers the number of servers at its start
+ * @param defaultTicks whether members have the chart's ticks instead of the tests' short ones. Only then can a session
+ *     last 40 s, and {@link IdleHolders} keep locks through each step.
  */
-record Schedule(int servers, List<Step> steps) {
+record Schedule(int servers, boolean defaultTicks, List<Step> steps) {
 
     static final int MOST = 7;
 
+    private static final int DEFAULT_TICKS_ONCE_IN = 4; // rounds
+    private static final int STEPS_WITH_DEFAULT_TICKS = 5; // each takes half a minute
     private static final int[] SIZES = {1, 3, 5};
     private static final int MOST_ONCE_IN = 16; // changes of the size, because seven members start slowly
     private static final int[] SIZES_AT_FIRST = {3, 3, 5}; // a single one has no links to cut
 
     /**
      * @param possible the faults that this machine can cause; if some are missing, the same seed gives other steps
-     * @param faults the minimum number of faults
+     * @param faults the minimum number of faults with short ticks
      */
     static Schedule of(long seed, Set<Fault> possible, int faults) {
         Random random = new Random(seed);
         int first = SIZES_AT_FIRST[random.nextInt(SIZES_AT_FIRST.length)];
+        if (seed % DEFAULT_TICKS_ONCE_IN == 0 && possible.contains(Fault.STALL_TO_LEADER)) {
+            return withDefaultTicks(random, possible, first);
+        }
         List<Step> steps = new ArrayList<>();
         int servers = first;
         int planned = 0;
@@ -38,7 +45,39 @@ record Schedule(int servers, List<Step> steps) {
             servers = step.servers();
             planned += step.faults();
         }
-        return new Schedule(first, List.copyOf(steps));
+        return new Schedule(first, false, List.copyOf(steps));
+    }
+
+    /**
+     * Silent faults that outlast {@code syncLimit} of 10 s. The first is the one in which a follower answers its clients
+     * for longest while the leader does not hear of them.
+     */
+    private static Schedule withDefaultTicks(Random random, Set<Fault> possible, int servers) {
+        List<Fault> silent = possible.stream()
+                .filter(fault -> fault.isSilent() && fault != Fault.LOSE_PACKETS && fault != Fault.SLOW_DOWN)
+                .sorted()
+                .toList();
+        List<Step> steps = new ArrayList<>();
+        steps.add(outlasting(Fault.STALL_TO_LEADER, Optional.empty(), random.nextInt(17_000, 22_000), servers, random));
+        while (steps.size() < STEPS_WITH_DEFAULT_TICKS) {
+            Fault fault = any(random, silent, servers);
+            Fault other = random.nextBoolean() ? Fault.KILL_LEADER : any(random, silent, servers);
+            Optional<Fault> second = random.nextInt(10) < 3 && other != fault ? Optional.of(other) : Optional.empty();
+            steps.add(outlasting(fault, second, random.nextInt(12_000, 22_000), servers, random));
+        }
+        return new Schedule(servers, true, List.copyOf(steps));
+    }
+
+    private static Step outlasting(Fault fault, Optional<Fault> second, int millis, int servers, Random random) {
+        return new Step(
+                Duration.ZERO,
+                fault,
+                second,
+                Duration.ofMillis(millis),
+                true,
+                OptionalInt.empty(),
+                servers,
+                random.nextLong());
     }
 
     private static Step next(Random random, List<Fault> possible, int servers) {
@@ -76,8 +115,7 @@ record Schedule(int servers, List<Step> steps) {
         if (fault == Fault.RESCALE) {
             return 100 + random.nextInt(3_200); // so that it is interrupted at any point
         }
-        if (!fault.castsDoubtOnTheLeader()
-                && !second.map(Fault::castsDoubtOnTheLeader).orElse(false)) {
+        if (!fault.isSilent() && !second.map(Fault::isSilent).orElse(false)) {
             return 100 + random.nextInt(900);
         }
         return random.nextBoolean() ? 100 + random.nextInt(1_900) : 2_000 + random.nextInt(10_001);

@@ -17,14 +17,18 @@ import org.junit.jupiter.api.Test;
 final class ScheduleTest {
 
     private static final Set<Fault> ALL = EnumSet.allOf(Fault.class);
-    private static final int SEEDS = 300;
+    private static final int SEEDS = 600;
 
     private static Stream<Schedule> schedules(Set<Fault> possible) {
         return LongStream.range(0, SEEDS).mapToObj(seed -> Schedule.of(seed, possible, 12));
     }
 
+    private static Stream<Schedule> withShortTicks() {
+        return schedules(ALL).filter(schedule -> !schedule.defaultTicks());
+    }
+
     private static List<Step> steps(Predicate<Step> which) {
-        return schedules(ALL)
+        return withShortTicks()
                 .flatMap(schedule -> schedule.steps().stream())
                 .filter(which)
                 .toList();
@@ -57,6 +61,22 @@ final class ScheduleTest {
     }
 
     @Test
+    void withDefaultTicksEachStallAndASlowFsyncOutlastSyncLimit() {
+        List<Schedule> schedules = schedules(ALL).filter(Schedule::defaultTicks).toList();
+        List<Step> steps = schedules.stream()
+                .flatMap(schedule -> schedule.steps().stream())
+                .toList();
+
+        assertThat(schedules)
+                .hasSize(SEEDS / 4)
+                .allMatch(schedule -> schedule.steps().getFirst().fault() == Fault.STALL_TO_LEADER);
+        assertThat(steps).allMatch(step -> step.heals() && step.after().toSeconds() > 10);
+        assertThat(steps.stream().map(Step::fault))
+                .containsAll(EnumSet.range(Fault.STALL_TO_LEADER, Fault.STALL_TO_CLIENTS))
+                .contains(Fault.SLOW_FSYNC_ONE, Fault.SLOW_FSYNC_ALL);
+    }
+
+    @Test
     void whatTheMachineCannotDoIsNotPlanned() {
         Set<Fault> possible = ALL.stream()
                 .filter(fault -> fault.need() == Fault.Need.NOTHING)
@@ -69,7 +89,7 @@ final class ScheduleTest {
 
     @Test
     void thereAreEnoughFaultsAndServersForEach() {
-        schedules(ALL).forEach(schedule -> {
+        withShortTicks().forEach(schedule -> {
             assertThat(schedule.steps().stream().mapToInt(Step::faults).sum()).isBetween(12, 13);
             int servers = schedule.servers();
             for (Step step : schedule.steps()) {

@@ -26,14 +26,14 @@ record Soak(Duration pause) {
         Path work = Files.createTempDirectory("arkeeper-soak-");
         Instant start = Instant.now();
         Tally tally = new Tally();
-        try (SoakEnvironment surroundings = SoakEnvironment.found();
+        try (SoakEnvironment surroundings = SoakEnvironment.found(work);
                 TestEnsemble ensemble = surroundings.start(work, FIRST_SERVERS)) {
             int servers = FIRST_SERVERS;
             boolean whole = true;
             String details = "";
             for (long seed = firstSeed; whole && elapsed(start).compareTo(time) < 0; seed++) {
                 Schedule schedule = Schedule.of(seed, surroundings.possible(), FAULTS_A_ROUND);
-                SoakRound round = new SoakRound(ensemble, surroundings.network(), servers, schedule, seed, pause);
+                SoakRound round = new SoakRound(ensemble, surroundings, servers, schedule, seed, pause);
                 whole = run(round, schedule, seed, tally);
                 servers = round.servers();
                 SoakReport found = new SoakReport(
@@ -86,7 +86,8 @@ record Soak(Duration pause) {
     }
 
     private static void tell(Schedule schedule, List<String> violations) {
-        System.out.printf("%d servers at first%n", schedule.servers());
+        System.out.printf(
+                "%d servers at first, %s ticks%n", schedule.servers(), schedule.defaultTicks() ? "default" : "short");
         schedule.steps().forEach(System.out::println);
         violations.forEach(System.out::println);
     }

@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest.soak;
 
+import io.arkeeper.systemtest.SlowFsync;
 import io.arkeeper.systemtest.SmallVolumes;
 import io.arkeeper.systemtest.TestEnsemble;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
@@ -20,23 +21,29 @@ import java.util.Set;
  *
  * @param network a network whose links can be cut, if that is possible
  * @param volumes volumes that can be filled, if that is possible
+ * @param fsync delays the members' {@code fsync}, if that is possible
  * @param missing the requirements that this machine does not meet, with the reasons
  */
-record SoakEnvironment(Optional<NamespaceNetwork> network, Optional<SmallVolumes> volumes, Map<Need, String> missing)
+record SoakEnvironment(
+        Optional<NamespaceNetwork> network,
+        Optional<SmallVolumes> volumes,
+        Optional<SlowFsync> fsync,
+        Map<Need, String> missing)
         implements AutoCloseable {
 
     private static final String VOLUME = "128m";
 
     /** Prints the faults that are not possible, so that they are not taken for tested. */
-    static SoakEnvironment found() {
-        SoakEnvironment surroundings = look();
+    static SoakEnvironment found(Path work) {
+        SoakEnvironment surroundings = look(work);
         surroundings.impossible().forEach((fault, reason) -> System.out.printf("LEFT OUT: %s: %s%n", fault, reason));
         return surroundings;
     }
 
-    private static SoakEnvironment look() {
+    private static SoakEnvironment look(Path work) {
         Map<Need, String> missing = new EnumMap<>(Need.class);
         Optional<SmallVolumes> volumes = volumes(missing);
+        Optional<SlowFsync> fsync = fsync(work, missing);
         try {
             NamespaceNetwork network = NamespaceNetwork.of(Schedule.MOST);
             if (!network.canLose()) {
@@ -45,10 +52,10 @@ record SoakEnvironment(Optional<NamespaceNetwork> network, Optional<SmallVolumes
             if (network.slowness().isEmpty()) {
                 missing.put(Need.SLOWNESS, "the kernel has neither netem nor tbf, or there is no tc");
             }
-            return new SoakEnvironment(Optional.of(network), volumes, missing);
+            return new SoakEnvironment(Optional.of(network), volumes, fsync, missing);
         } catch (NetworkUnavailable e) {
             Set.of(Need.LINKS, Need.LOSS, Need.SLOWNESS).forEach(need -> missing.put(need, e.getMessage()));
-            return new SoakEnvironment(Optional.empty(), volumes, missing);
+            return new SoakEnvironment(Optional.empty(), volumes, fsync, missing);
         }
     }
 
@@ -65,8 +72,18 @@ record SoakEnvironment(Optional<NamespaceNetwork> network, Optional<SmallVolumes
         }
     }
 
+    private static Optional<SlowFsync> fsync(Path work, Map<Need, String> missing) {
+        try {
+            return Optional.of(SlowFsync.compiledIn(work));
+        } catch (IOException e) {
+            missing.put(Need.COMPILER, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
     TestEnsemble start(Path root, int servers) {
-        return TestEnsemble.started(root, servers, Schedule.MOST, network, volumes);
+        String values = fsync.map(SlowFsync::values).orElse("{}");
+        return TestEnsemble.started(root, servers, Schedule.MOST, network, volumes, values);
     }
 
     Set<Fault> possible() {

@@ -1,13 +1,13 @@
 package io.arkeeper.systemtest.soak;
 
 import io.arkeeper.systemtest.TestEnsemble;
-import io.arkeeper.systemtest.network.NamespaceNetwork;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -41,14 +41,14 @@ final class SoakRound {
      */
     SoakRound(
             TestEnsemble ensemble,
-            Optional<NamespaceNetwork> network,
+            SoakEnvironment environment,
             int servers,
             Schedule schedule,
             long seed,
             Duration pause) {
         this.ensemble = ensemble;
         this.schedule = schedule;
-        this.injector = new FaultInjector(ensemble, network, servers);
+        this.injector = new FaultInjector(ensemble, environment, servers);
         this.workload = new CheckedWorkload("/soak-" + Long.toHexString(seed), seed, pause, injector::clients);
     }
 
@@ -58,12 +58,12 @@ final class SoakRound {
     }
 
     Result run() throws Exception {
-        injector.begin(schedule.servers());
+        injector.begin(schedule);
         workload.prepare();
         workload.start();
         try {
             for (Step step : schedule.steps()) {
-                injector.happen(step);
+                happen(step);
             }
             injector.heal();
         } finally {
@@ -73,7 +73,7 @@ final class SoakRound {
         List<String> violations = new ArrayList<>(injector.violations());
         Map<String, String> members =
                 ensemble.running().stream().collect(Collectors.toMap(pod -> pod, ensemble::clientsOf));
-        violations.addAll(workload.violations(members, injector.doubts(), injector.freezes()));
+        violations.addAll(workload.violations(members, injector.doubts(), injector.outages(), injector.syncLimit()));
         for (String pod : members.keySet()) {
             violations.addAll(VolumeCheck.violations(pod, ensemble.pods().data(pod)));
         }
@@ -87,5 +87,19 @@ final class SoakRound {
                 workload.checked(),
                 workload.longestPause(),
                 violations);
+    }
+
+    private void happen(Step step) throws IOException, InterruptedException {
+        if (!schedule.defaultTicks()) {
+            injector.happen(step);
+            return;
+        }
+        Map<String, String> members = new TreeMap<>();
+        ensemble.running().forEach(pod -> members.put(ensemble.pods().address(pod), ensemble.clientsOf(pod)));
+        try (IdleHolders holders = workload.idleHolders(step.pick())) {
+            holders.takeLocks(members);
+            holders.awaitMomentBeforePings();
+            injector.happen(step);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.systemtest.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.arkeeper.systemtest.TestEnsemble;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ final class SoakST {
     private static final int SERVERS = 3;
     private static final long OF_NODES = 1;
     private static final long OF_LINKS = 2;
+    private static final long WITH_DEFAULT_TICKS = 4;
 
     private static final List<Step> NODES = List.of(
             unhealed(Fault.KILL_LEADER, 400),
@@ -31,6 +33,7 @@ final class SoakST {
             unhealed(Fault.STOP_LEADER, 300),
             pair(Fault.KILL_FOLLOWER, Fault.FILL_ONE, 500),
             healed(Fault.FILL_ALL, 500),
+            healed(Fault.SLOW_FSYNC_ALL, 1_500),
             healed(Fault.KILL_ALL, 300),
             healed(Fault.WIPE, 100),
             healed(Fault.ROLL, 100),
@@ -41,6 +44,8 @@ final class SoakST {
     private static final List<Step> LINKS = List.of(
             pair(Fault.CUT_ONE_WAY, Fault.SLOW_DOWN, 800),
             healed(Fault.ISOLATE_LEADER, 2_500),
+            pair(Fault.STALL_FROM_MAJORITY, Fault.SLOW_FSYNC_ONE, 2_500),
+            pair(Fault.STALL_TO_LEADER, Fault.STALL_TO_CLIENTS, 2_500),
             pair(Fault.CUT_LINK, Fault.LOSE_PACKETS, 800));
 
     @TempDir
@@ -103,6 +108,7 @@ final class SoakST {
     private static Schedule possible(List<Step> steps, Set<Fault> possible) {
         return new Schedule(
                 SERVERS,
+                false,
                 steps.stream()
                         .filter(step -> faults(step).allMatch(possible::contains))
                         .toList());
@@ -115,7 +121,11 @@ final class SoakST {
                 Fault.SILENCE_LEADER,
                 Fault.DEAFEN_LEADER,
                 Fault.SPLIT_OFF_LEADER,
-                Fault.SPLIT_OFF_FOLLOWERS);
+                Fault.SPLIT_OFF_FOLLOWERS,
+                Fault.STALL_FROM_LEADER,
+                Fault.STALL_BETWEEN_FOLLOWERS,
+                Fault.STALL_TO_MAJORITY,
+                Fault.STALL_FROM_CLIENTS);
 
         assertThat(Stream.of(NODES, LINKS).flatMap(List::stream).flatMap(SoakST::faults))
                 .containsExactlyInAnyOrderElementsOf(EnumSet.complementOf(EnumSet.copyOf(cutsAlike)));
@@ -124,7 +134,7 @@ final class SoakST {
     @Test
     @Tag("long")
     void nothingAcknowledgedIsLostAndNothingIsReadStale() throws Exception {
-        try (SoakEnvironment surroundings = SoakEnvironment.found();
+        try (SoakEnvironment surroundings = SoakEnvironment.found(root);
                 TestEnsemble ensemble = surroundings.start(root, SERVERS)) {
             Set<Fault> possible = surroundings.possible();
 
@@ -135,10 +145,30 @@ final class SoakST {
         }
     }
 
+    @Test
+    @Tag("long")
+    void idleHoldersAreDisconnectedInTimeWhenTheLeaderStopsHearingTheirFollower() throws Exception {
+        try (SoakEnvironment surroundings = SoakEnvironment.found(root);
+                TestEnsemble ensemble = surroundings.start(root, SERVERS)) {
+            assumeTrue(surroundings.network().isPresent(), "links cannot be stalled here");
+            Step stall = new Step(
+                    Duration.ZERO,
+                    Fault.STALL_TO_LEADER,
+                    Optional.empty(),
+                    Duration.ofSeconds(17),
+                    true,
+                    OptionalInt.empty(),
+                    SERVERS,
+                    0);
+
+            check(ensemble, surroundings, SERVERS, new Schedule(SERVERS, true, List.of(stall)), WITH_DEFAULT_TICKS);
+        }
+    }
+
     private static int check(
             TestEnsemble ensemble, SoakEnvironment surroundings, int servers, Schedule schedule, long seed)
             throws Exception {
-        SoakRound round = new SoakRound(ensemble, surroundings.network(), servers, schedule, seed, Duration.ZERO);
+        SoakRound round = new SoakRound(ensemble, surroundings, servers, schedule, seed, Duration.ZERO);
         long start = System.nanoTime();
         SoakRound.Result result = round.run();
         System.out.printf(

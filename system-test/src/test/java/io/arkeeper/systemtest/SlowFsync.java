@@ -1,0 +1,82 @@
+package io.arkeeper.systemtest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/** Delays each {@code fsync} of chosen members while they run, by a library that they preload. */
+public final class SlowFsync {
+
+    private static final String SOURCE = """
+            #include <stdio.h>
+            #include <stdlib.h>
+            #include <sys/syscall.h>
+            #include <unistd.h>
+
+            static int delayed(long call, int file) {
+                char path[4096];
+                unsigned millis;
+                snprintf(path, sizeof path, "%s/%s", getenv("FSYNC_DELAYS"), getenv("ARKEEPER_POD_NAME"));
+                FILE *delay = fopen(path, "r");
+                if (delay) {
+                    if (fscanf(delay, "%u", &millis) == 1) usleep(millis * 1000);
+                    fclose(delay);
+                }
+                return syscall(call, file);
+            }
+
+            int fsync(int file) { return delayed(SYS_fsync, file); }
+            int fdatasync(int file) { return delayed(SYS_fdatasync, file); }
+            """;
+
+    private final Path library;
+    private final Path delays;
+
+    private SlowFsync(Path library, Path delays) {
+        this.library = library;
+        this.delays = delays;
+    }
+
+    /** @throws IOException also if this machine has no C compiler */
+    public static SlowFsync compiledIn(Path directory) throws IOException {
+        Path delays = Files.createDirectories(directory.resolve("fsync-delays"));
+        Path library = directory.resolve("slow-fsync.so");
+        Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), "-x", "c", "-")
+                .redirectErrorStream(true)
+                .start();
+        try (OutputStream source = compiler.getOutputStream()) {
+            source.write(SOURCE.getBytes(UTF_8));
+        }
+        String output = new String(compiler.getInputStream().readAllBytes(), UTF_8);
+        if (compiler.onExit().join().exitValue() != 0) {
+            throw new IOException("cc cannot compile the library that delays fsync: " + output);
+        }
+        return new SlowFsync(library, delays);
+    }
+
+    /** The chart's values with which members preload the library. */
+    public String values() {
+        return "extraEnv: [{name: LD_PRELOAD, value: '%s'}, {name: FSYNC_DELAYS, value: '%s'}]"
+                .formatted(library, delays);
+    }
+
+    public void delay(String pod, Duration delay) throws IOException {
+        Path written = Files.writeString(delays.resolveSibling("next-fsync-delay"), Long.toString(delay.toMillis()));
+        Files.move(written, delays.resolve(pod), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** An {@code fsync} that has begun still takes its whole delay. */
+    public void restore() throws IOException {
+        try (Stream<Path> files = Files.list(delays)) {
+            for (Path file : files.toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Delays each {@code fsync} of chosen members while they run, by a library that they preload. */
@@ -22,7 +23,7 @@ public final class SlowFsync {
             static int delayed(long call, int file) {
                 char path[4096];
                 unsigned millis;
-                snprintf(path, sizeof path, "%s/%s", getenv("FSYNC_DELAYS"), getenv("ARKEEPER_POD_NAME"));
+                snprintf(path, sizeof path, "%s/%s", DELAYS, getenv("ARKEEPER_POD_NAME"));
                 FILE *delay = fopen(path, "r");
                 if (delay) {
                     if (fscanf(delay, "%u", &millis) == 1) usleep(millis * 1000);
@@ -47,7 +48,16 @@ public final class SlowFsync {
     public static SlowFsync compiledIn(Path directory) throws IOException {
         Path delays = Files.createDirectories(directory.resolve("fsync-delays"));
         Path library = directory.resolve("slow-fsync.so");
-        Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), "-x", "c", "-")
+        Process compiler = new ProcessBuilder(
+                        "cc",
+                        "-shared",
+                        "-fPIC",
+                        "-DDELAYS=\"%s\"".formatted(delays),
+                        "-o",
+                        library.toString(),
+                        "-x",
+                        "c",
+                        "-")
                 .redirectErrorStream(true)
                 .start();
         try (OutputStream source = compiler.getOutputStream()) {
@@ -60,10 +70,14 @@ public final class SlowFsync {
         return new SlowFsync(library, delays);
     }
 
-    /** The chart's values with which members preload the library. */
+    /** The chart's values with which members preload the library. A value that begins with / would lie in the pod's folder. */
     public String values() {
-        return "extraEnv: [{name: LD_PRELOAD, value: '%s'}, {name: FSYNC_DELAYS, value: '%s'}]"
-                .formatted(library, delays);
+        return "extraEnv: [{name: LD_PRELOAD, value: ':%s'}]".formatted(library);
+    }
+
+    /** The same for a process that is no member, and takes the name of a pod. */
+    Map<String, String> environment(String pod) {
+        return Map.of("LD_PRELOAD", library.toString(), "ARKEEPER_POD_NAME", pod);
     }
 
     public void delay(String pod, Duration delay) throws IOException {

@@ -54,10 +54,10 @@ final class HeldConnectionsST {
         ensemble = open(TestEnsemble.started(root.resolve("pods"), release));
     }
 
-    private NamespaceNetwork startInNetwork(int servers) {
+    private NamespaceNetwork startInNetwork(int servers, String values) {
         try {
             NamespaceNetwork network = open(NamespaceNetwork.of(servers));
-            start(THREE.with("{servers: %d}".formatted(servers)).in(network));
+            start(THREE.with("{servers: %d}".formatted(servers)).with(values).in(network));
             return network;
         } catch (NetworkUnavailable e) {
             return abort(e.getMessage());
@@ -81,9 +81,14 @@ final class HeldConnectionsST {
         return MetricsPage.of(ensemble.pods().address(leader)).sum("proposal_count");
     }
 
-    /** A member holds connections once its leader's first heartbeat has said that it may. */
-    private static void awaitHeartbeats() {
-        await().pollDelay(Duration.ofMillis(750)).until(() -> true);
+    /** A member holds connections once its leader has answered its first renewal. */
+    static void awaitHolding(TestEnsemble ensemble, List<String> pods) {
+        await().atMost(TestEnsemble.DEADLINE).until(() -> pods.stream()
+                .allMatch(pod -> MetricsPage.of(ensemble.pods().address(pod)).sum("arkeeper_holds_connections") == 1));
+    }
+
+    private void awaitHolding() {
+        awaitHolding(ensemble, ensemble.names());
     }
 
     private void awaitElection(String pod) {
@@ -116,7 +121,7 @@ final class HeldConnectionsST {
                 watchers.add(open(new IdleWatcher(
                         tls ? pods.address(pod) + ":" + pods.port("secure-client") : ensemble.clientsOf(pod), config)));
             }
-            awaitHeartbeats();
+            awaitHolding();
 
             fault.accept(leader);
             ensemble.awaitLeaderByProbes(others(leader));
@@ -146,7 +151,7 @@ final class HeldConnectionsST {
         String third = others(leader).getLast();
         SessionSocket waiting = open(new SessionSocket(ensemble.clientsOf(member)));
         SessionSocket writing = open(new SessionSocket(ensemble.clientsOf(member)));
-        awaitHeartbeats();
+        awaitHolding();
         ensemble.pods().pause(leader);
         ensemble.pods().pause(third);
         writing.create(1, "/unknown");
@@ -171,7 +176,7 @@ final class HeldConnectionsST {
         start(THREE);
         String member = ensemble.anyFollower();
         SessionSocket session = open(new SessionSocket(ensemble.clientsOf(member)));
-        awaitHeartbeats();
+        awaitHolding();
 
         others(member).forEach(ensemble::stop);
 
@@ -184,7 +189,10 @@ final class HeldConnectionsST {
     void theValueTurnsItOff() throws Exception {
         start(THREE.with("{failover: {holdConnections: false}}"));
         IdleWatcher watcher = open(new IdleWatcher(ensemble.clientsOf(ensemble.anyFollower())));
-        awaitHeartbeats();
+        await().during(Duration.ofSeconds(1)) // four heartbeats
+                .until(() -> MetricsPage.of(ensemble.pods().address(ensemble.anyFollower()))
+                                .sum("arkeeper_holds_connections")
+                        == 0);
 
         ensemble.loseLeader();
 
@@ -197,7 +205,7 @@ final class HeldConnectionsST {
         String leader = ensemble.leader();
         IdleWatcher watcher = open(new IdleWatcher(ensemble.clientsOf(ensemble.anyFollower())));
         SessionSocket writer = open(new SessionSocket(ensemble.clientsOf(leader)));
-        awaitHeartbeats();
+        awaitHolding();
 
         double before = proposals(leader);
         others(leader).forEach(ensemble.pods()::pause);
@@ -216,12 +224,12 @@ final class HeldConnectionsST {
     @Test
     @Tag("long")
     void aProposalThatIsNeverCommittedFiresNoWatch() throws Exception {
-        NamespaceNetwork network = startInNetwork(5);
+        NamespaceNetwork network = startInNetwork(5, "{}");
         String leader = ensemble.leader();
         String member = others(leader).getFirst();
         IdleWatcher watcher = open(new IdleWatcher(ensemble.clientsOf(member)));
         SessionSocket writer = open(new SessionSocket(ensemble.clientsOf(leader)));
-        awaitHeartbeats();
+        awaitHolding();
 
         network.cut(Link.split(Set.of(ordinal(leader), ordinal(member)), 5));
         writer.create(1, IdleWatcher.ROOT);
@@ -237,18 +245,19 @@ final class HeldConnectionsST {
 
     @Test
     void aWriteOnASessionsFormerConnectionIsNotApplied_evenUnderTheNextLeader() throws Exception {
-        NamespaceNetwork network = startInNetwork(3);
+        NamespaceNetwork network = startInNetwork(3, "{}");
         String leader = ensemble.leader();
         String member = others(leader).getFirst();
         SessionSocket former = open(new SessionSocket(ensemble.clientsOf(member)));
         SessionSocket staying = open(new SessionSocket(ensemble.clientsOf(member)));
-        awaitHeartbeats();
+        awaitHolding();
         network.cut(Link.between(ordinal(member), ordinal(leader)));
         awaitElection(member);
         former.create(1, "/given-up");
         SessionSocket moved = open(former.moveTo(ensemble.clientsOf(leader)));
-        moved.exists(2, "/given-up");
-        assertThat(moved.read()).isEqualTo("2 NONODE");
+        moved.sync(2);
+        moved.exists(3, "/given-up");
+        assertThat(List.of(moved.read(), moved.read())).containsExactly("2 OK", "3 NONODE");
 
         ensemble.pods().automaticRestarts(false);
         ensemble.pods().kill(leader);
@@ -257,5 +266,32 @@ final class HeldConnectionsST {
         staying.create(1, "/after");
         staying.exists(2, "/given-up");
         assertThat(List.of(staying.read(), staying.read())).containsExactly("1 OK", "2 NONODE");
+    }
+
+    @Test
+    @Tag("long")
+    void aWriteOnAFormerConnectionIsNotApplied_evenIfSlowDisksKeptTheLeaderFromCommittingTheMove() throws Exception {
+        SlowFsync disks = SlowFsync.compiledIn(root);
+        NamespaceNetwork network = startInNetwork(3, disks.values());
+        String leader = ensemble.leader();
+        String member = others(leader).getFirst();
+        String third = others(leader).getLast();
+        SessionSocket former = open(new SessionSocket(ensemble.clientsOf(member)));
+        awaitHolding();
+        network.cut(Link.between(ordinal(member), ordinal(leader)));
+        awaitElection(member);
+        former.create(1, "/given-up");
+        disks.delay(leader, Duration.ofSeconds(30));
+        double before = proposals(leader);
+        SessionSocket moved = open(former.moveTo(ensemble.clientsOf(third)));
+        await().pollInterval(Duration.ofMillis(20)).until(() -> proposals(leader) > before);
+
+        ensemble.pods().automaticRestarts(false);
+        ensemble.pods().kill(leader);
+
+        assertThat(former.read()).isEqualTo("closed");
+        moved.sync(2);
+        moved.exists(3, "/given-up");
+        assertThat(List.of(moved.read(), moved.read())).containsExactly("2 OK", "3 NONODE");
     }
 }

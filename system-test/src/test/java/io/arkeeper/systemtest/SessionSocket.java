@@ -24,6 +24,7 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SyncRequest;
 
 /** One connection of a session, which sends only what a test says and never connects again. */
 public final class SessionSocket implements AutoCloseable {
@@ -71,6 +72,10 @@ public final class SessionSocket implements AutoCloseable {
 
     void exists(int xid, String path) throws IOException {
         write(new RequestHeader(xid, OpCode.exists), new ExistsRequest(path, true));
+    }
+
+    void sync(int xid) throws IOException {
+        write(new RequestHeader(xid, OpCode.sync), new SyncRequest("/"));
     }
 
     /** The next message as its {@code xid} and error, or "closed", or "silent" if none comes in time. */

@@ -3,11 +3,9 @@ package io.arkeeper.member.failover;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -56,19 +54,5 @@ public final class HeardFollowers {
                 .filter(silence -> silence.getValue().compareTo(limit) < 0)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-    }
-
-    /** Since how long no group of followers was heard that {@code suffices}; zero if there never was one. */
-    public synchronized Duration silenceOf(Predicate<Set<Long>> suffices) {
-        Set<Long> latest = new HashSet<>();
-        for (Map.Entry<Long, Duration> next : silences.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue())
-                .toList()) {
-            latest.add(next.getKey());
-            if (suffices.test(latest)) {
-                return next.getValue();
-            }
-        }
-        return Duration.ZERO;
     }
 }

@@ -11,15 +11,19 @@ import java.util.Optional;
  */
 public final class Promise {
 
-    private static final int BINDS_FOR = 2 * Heartbeat.PER_LIMIT; // looks
-
     private final Duration limit;
     private final Duration syncTime;
+    private final long bindingLooks;
     private boolean hadMajority;
-    private int looksSinceShort = BINDS_FOR;
+    private long looksSinceShort;
 
-    /** @param syncTime after which ZooKeeper's own leader steps down */
-    public Promise(Duration limit, Duration syncTime) {
+    /**
+     * @param syncTime after which ZooKeeper's own leader steps down
+     * @param period between two heartbeats
+     */
+    public Promise(Duration limit, Duration syncTime, Duration period) {
+        this.bindingLooks = 2 * limit.dividedBy(period);
+        this.looksSinceShort = bindingLooks;
         this.limit = limit;
         this.syncTime = syncTime;
     }
@@ -39,11 +43,11 @@ public final class Promise {
     /** Called as often as heartbeats are sent, while a majority was heard within the limit. */
     public synchronized void heardMajority() {
         hadMajority = true;
-        looksSinceShort = Math.min(looksSinceShort + 1, BINDS_FOR);
+        looksSinceShort = Math.min(looksSinceShort + 1, bindingLooks);
     }
 
     /** Whether the leader must step down if it has heard no majority within the limit. */
     public synchronized boolean binds() {
-        return looksSinceShort < BINDS_FOR;
+        return looksSinceShort < bindingLooks;
     }
 }

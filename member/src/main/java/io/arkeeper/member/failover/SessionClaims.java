@@ -26,15 +26,24 @@ public final class SessionClaims {
 
     /** @param timeouts in milliseconds, by session */
     public static byte[] question(Map<Long, Integer> timeouts) {
-        ByteBuffer bytes =
-                ByteBuffer.allocate(SESSION_AND_TIMEOUT * (1 + timeouts.size())).position(SESSION_AND_TIMEOUT);
-        timeouts.forEach((session, timeout) -> bytes.putLong(session).putInt(timeout));
-        return bytes.array();
+        return withTimeouts(SESSION_AND_TIMEOUT, timeouts).array();
     }
 
     public static Map<Long, Integer> readQuestion(byte[] data) {
+        return readTimeouts(ByteBuffer.wrap(data).position(SESSION_AND_TIMEOUT));
+    }
+
+    /** A buffer at its start, with room for a header before the timeouts. */
+    static ByteBuffer withTimeouts(int headerBytes, Map<Long, Integer> timeouts) {
+        ByteBuffer bytes = ByteBuffer.allocate(headerBytes + SESSION_AND_TIMEOUT * timeouts.size())
+                .position(headerBytes);
+        timeouts.forEach((session, timeout) -> bytes.putLong(session).putInt(timeout));
+        return bytes.rewind();
+    }
+
+    static Map<Long, Integer> readTimeouts(ByteBuffer bytes) {
         Map<Long, Integer> timeouts = new HashMap<>();
-        for (ByteBuffer bytes = ByteBuffer.wrap(data).position(SESSION_AND_TIMEOUT); bytes.hasRemaining(); ) {
+        while (bytes.hasRemaining()) {
             timeouts.put(bytes.getLong(), bytes.getInt());
         }
         return timeouts;

@@ -1,2 +1,2 @@
-/** Measures the silence between a leader and its followers, and what they send so that there is none. */
+/** What a leader and its learners exchange to notice silence, and to know how long connections may be held. */
 package io.arkeeper.member.failover;

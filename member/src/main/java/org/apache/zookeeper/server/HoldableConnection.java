@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.zookeeper.ClientCnxn;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.RequestHeader;
@@ -31,6 +32,8 @@ public final class HoldableConnection {
     // all guarded by this
     private Optional<Hold> hold = Optional.empty();
     private boolean inSession;
+    private boolean movedAway;
+    private long touchedNanos = System.nanoTime(); // the leader touches a session before it lets a connection begin it
     private long asked;
     private long answered;
     private long lastForLeader; // the number of the last request that only a leader can answer
@@ -46,6 +49,11 @@ public final class HoldableConnection {
             case NettyServerCnxn tls -> TlsConnections.holdable(tls);
             case null, default -> Optional.empty();
         };
+    }
+
+    /** The session's connection at a client port, which is null if the member does not have that port. */
+    public static Optional<HoldableConnection> of(ServerCnxnFactory port, long session) {
+        return port == null ? Optional.empty() : of(port.sessionMap.get(session));
     }
 
     /** A server calls this before it answers the request for a session. */
@@ -75,7 +83,8 @@ public final class HoldableConnection {
         return true;
     }
 
-    private static boolean needsLeader(int type) {
+    /** Whether only a leader can answer a request of this type. */
+    public static boolean needsLeader(int type) {
         return ReadableRequests.isChange(type) || type == OpCode.sync || type == OpCode.closeSession;
     }
 
@@ -122,6 +131,24 @@ public final class HoldableConnection {
         return connection.getSessionTimeout();
     }
 
+    /** A leader has touched the session at or after this moment of {@link System#nanoTime}. */
+    public synchronized void touched(long nanos) {
+        touchedNanos = nanos;
+    }
+
+    public synchronized long touchedNanos() {
+        return touchedNanos;
+    }
+
+    /** A transaction has recorded that the session is at another member, or at this one. */
+    public synchronized void sessionMoved(boolean away) {
+        movedAway = away;
+    }
+
+    public synchronized boolean hasMovedAway() {
+        return movedAway;
+    }
+
     /** Whether it has a session, and neither side has begun to close it. */
     public synchronized boolean isInSession() {
         return inSession && !connection.isStale() && !connection.isInvalid();
@@ -140,6 +167,8 @@ public final class HoldableConnection {
     /** From now on no server gets a request of it, and the client gets nothing. */
     public synchronized void hold(WaitingServer meanwhile) {
         hold = Optional.of(new Hold(meanwhile, new ArrayList<>(), new ArrayList<>()));
+        // The connection's MBean refers to the server of its term, and would keep that server's caches in the heap.
+        port(connection.zkServer).ifPresent(port -> port.unregisterConnection(connection));
         bindTo(meanwhile);
     }
 
@@ -148,6 +177,7 @@ public final class HoldableConnection {
         Hold ended = hold.orElseThrow();
         hold = Optional.empty();
         bindTo(server);
+        port(server).ifPresent(this::register);
         ended.output().forEach(Runnable::run);
         connection.enableRecv(); // first, because the server may disable it again
         for (Packet waiting : ended.requests()) {
@@ -160,6 +190,19 @@ public final class HoldableConnection {
         connection.close(DisconnectReason.SERVER_SHUTDOWN);
         synchronized (this) { // frees the memory, because ZooKeeper keeps references to closed connections
             hold = hold.map(held -> new Hold(held.server(), new ArrayList<>(), new ArrayList<>()));
+        }
+    }
+
+    private Optional<ServerCnxnFactory> port(ZooKeeperServer server) {
+        return Stream.of(server.getServerCnxnFactory(), server.getSecureServerCnxnFactory())
+                .filter(port -> port != null && port.cnxns.contains(connection))
+                .findAny();
+    }
+
+    private void register(ServerCnxnFactory port) {
+        port.registerConnection(connection);
+        if (connection.isStale()) { // it was closed meanwhile
+            port.unregisterConnection(connection);
         }
     }
 

@@ -32,8 +32,6 @@ final class HeardFollowersTest {
         followers.look(PERIOD, Map.of(2L, 18L, 3L, 10L), Set.of());
 
         assertThat(followers.heard()).containsOnly(2L);
-        assertThat(followers.silenceOf(heard -> heard.size() == 1)).isZero();
-        assertThat(followers.silenceOf(heard -> heard.size() == 2)).hasSeconds(2);
     }
 
     @Test

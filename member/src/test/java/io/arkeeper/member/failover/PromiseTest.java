@@ -8,9 +8,10 @@ import org.junit.jupiter.api.Test;
 final class PromiseTest {
 
     private static final Duration TICK = Duration.ofSeconds(2);
+    private static final int LOOKS_PER_TICK = 8;
     private static final Duration SYNC = Duration.ofSeconds(10);
 
-    private final Promise promise = new Promise(TICK, SYNC);
+    private final Promise promise = new Promise(TICK, SYNC, TICK.dividedBy(LOOKS_PER_TICK));
 
     @Test
     void nothingIsPromisedBeforeAMajorityWasHeard() {
@@ -39,7 +40,7 @@ final class PromiseTest {
     }
 
     private void hearWhilePausesAreExpected() {
-        for (int look = 0; look < Heartbeat.PER_LIMIT; look++) {
+        for (int look = 0; look < LOOKS_PER_TICK; look++) {
             assertThat(promise.make(true)).contains(SYNC);
             promise.heardMajority();
         }

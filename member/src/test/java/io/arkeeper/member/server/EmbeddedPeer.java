@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
+import org.apache.zookeeper.server.quorum.Holding;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
@@ -36,7 +37,7 @@ final class EmbeddedPeer extends QuorumPeerMain {
     private final Path data;
     private final int id;
     private final String furtherKeys;
-    private QuorumPeer peer;
+    private GuardedPeer peer;
 
     private EmbeddedPeer(Path data, int id, String furtherKeys) {
         this.data = data;
@@ -144,6 +145,10 @@ final class EmbeddedPeer extends QuorumPeerMain {
 
     boolean serves() {
         return peer.getActiveServer() != null && peer.getActiveServer().isRunning();
+    }
+
+    boolean canHold() {
+        return Holding.isPossibleAt(peer);
     }
 
     ZooKeeper client() throws IOException, InterruptedException {

@@ -9,7 +9,7 @@ import org.apache.zookeeper.server.RequestRecord;
 /** A request of the member itself, with what is to be done once it is applied. {@link HoldingDatabase} does that. */
 final class AppliedRequest extends Request {
 
-    private final Runnable then;
+    private Runnable then;
 
     /** A {@code multi} without operations, which every version of ZooKeeper commits and applies without a change. */
     AppliedRequest(long session, int cxid, Runnable then) {
@@ -24,5 +24,6 @@ final class AppliedRequest extends Request {
 
     void applied() {
         then.run();
+        then = () -> {}; // the log of recent transactions keeps this request, and must not keep the term's server
     }
 }

@@ -57,7 +57,8 @@ final class ApplyThread {
     /** ZooKeeper's shutdown tells the thread to end, and does not wait for it. */
     static boolean endsWithin(ZooKeeperServer server, Duration time) {
         try {
-            return of(server).orElseThrow().join(time);
+            Optional<CommitProcessor> thread = of(server);
+            return thread.isEmpty() || thread.get().join(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -64,8 +64,9 @@ final class GuardedFollower extends RetryingFollower {
 
     @Override
     protected void ping(QuorumPacket packet) throws IOException {
-        term.orElseThrow().pinged(packet);
-        super.ping(packet);
+        if (!term.orElseThrow().answers(packet)) {
+            super.ping(packet);
+        }
     }
 
     @Override
@@ -84,12 +85,12 @@ final class GuardedFollower extends RetryingFollower {
     private static final class Server extends FollowerZooKeeperServer {
 
         private final ReadableRequests readable = new ReadableRequests();
-        private final ApplyThread applyThread;
+        private final GuardedPeer peer;
         private final ServerStats stats;
 
         Server(FileTxnSnapLog files, GuardedPeer peer) throws IOException {
             super(files, peer, peer.getZkDb());
-            applyThread = peer.applyThread();
+            this.peer = peer;
             stats = RequestStats.of(this, peer.inbox());
         }
 
@@ -138,7 +139,13 @@ final class GuardedFollower extends RetryingFollower {
 
         @Override
         public ZooKeeperServerListener getZooKeeperServerListener() {
-            return applyThread.listener(super.getZooKeeperServerListener());
+            return peer.applyThread().listener(super.getZooKeeperServerListener());
+        }
+
+        @Override
+        protected void shutdownComponents() {
+            super.shutdownComponents();
+            peer.held().awaitEndOf(this);
         }
     }
 }

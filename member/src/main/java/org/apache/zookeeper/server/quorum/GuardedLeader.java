@@ -3,6 +3,7 @@ package org.apache.zookeeper.server.quorum;
 import io.arkeeper.member.admission.ConnectionFilter;
 import io.arkeeper.member.admission.FilteringServerSocket;
 import io.arkeeper.member.admission.QuorumMessageParser;
+import io.arkeeper.member.failover.Renewal;
 import io.arkeeper.member.failover.SessionClaims;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,9 @@ import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.ClientRecorder;
+import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,12 +70,23 @@ public final class GuardedLeader extends OrderedSyncLeader {
         super.shutdown(reason);
     }
 
+    /** Learners forward no client's ping, so this type marks a {@link Renewal}. */
+    @Override
+    public void submitLearnerRequest(Request request) {
+        if (request.type == OpCode.ping && request.getOwner() instanceof LearnerHandler member) {
+            term.renew(Renewal.read(request.readRequestBytes()), member);
+        } else {
+            term.server().moves().beforeOrdered(request.sessionId);
+            super.submitLearnerRequest(request);
+        }
+    }
+
     /** A client connects again at another member, or that member asks about the sessions that it holds. */
     @Override
     public void revalidateSession(QuorumPacket question, LearnerHandler member) throws IOException {
         if (SessionClaims.matches(question.getData())) {
             term.answerClaim(question, member);
-        } else if (term.recordsMoves()) {
+        } else if (peer.holdsConnections()) {
             ByteBuffer data = ByteBuffer.wrap(question.getData());
             term.server().moves().move(data.getLong(), data.getInt(), member.getSid(), () -> answer(question, member));
         } else {

@@ -81,7 +81,15 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
         RequestProcessor last = new FinalRequestProcessor(this);
         RequestProcessor toBeApplied = new Leader.ToBeAppliedRequestProcessor(last, getLeader());
         commitProcessor =
-                new CommitProcessor(toBeApplied, Long.toString(getServerId()), true, getZooKeeperServerListener());
+                new CommitProcessor(toBeApplied, Long.toString(getServerId()), true, getZooKeeperServerListener()) {
+                    // The session's reads and pings would wait behind its move, and so for the disk.
+                    @Override
+                    public void processRequest(Request request) {
+                        if (!(request instanceof AppliedRequest)) {
+                            super.processRequest(request);
+                        }
+                    }
+                };
         commitProcessor.start();
         ProposalRequestProcessor proposals = new ProposalRequestProcessor(this, commitProcessor);
         proposals.initialize();
@@ -141,6 +149,9 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
 
     @Override
     public void submitRequestNow(Request request) {
+        if (HoldableConnection.needsLeader(request.type)) {
+            moves.beforeOrdered(request.sessionId);
+        }
         super.submitRequestNow(readable.orError(request));
     }
 
@@ -159,5 +170,6 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
     protected synchronized void shutdownComponents() {
         containers.ifPresent(ContainerManager::stop);
         super.shutdownComponents();
+        peer.held().awaitEndOf(this);
     }
 }

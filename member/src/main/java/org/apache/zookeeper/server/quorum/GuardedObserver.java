@@ -50,8 +50,9 @@ final class GuardedObserver extends Observer {
 
     @Override
     protected void ping(QuorumPacket packet) throws IOException {
-        term.orElseThrow().pinged(packet);
-        super.ping(packet);
+        if (!term.orElseThrow().answers(packet)) {
+            super.ping(packet);
+        }
     }
 
     @Override
@@ -70,12 +71,12 @@ final class GuardedObserver extends Observer {
     private static final class Server extends ObserverZooKeeperServer {
 
         private final ReadableRequests readable = new ReadableRequests();
-        private final ApplyThread applyThread;
+        private final GuardedPeer peer;
         private final ServerStats stats;
 
         Server(FileTxnSnapLog files, GuardedPeer peer) throws IOException {
             super(files, peer, peer.getZkDb());
-            applyThread = peer.applyThread();
+            this.peer = peer;
             stats = RequestStats.of(this, peer.inbox());
         }
 
@@ -110,7 +111,13 @@ final class GuardedObserver extends Observer {
 
         @Override
         public ZooKeeperServerListener getZooKeeperServerListener() {
-            return applyThread.listener(super.getZooKeeperServerListener());
+            return peer.applyThread().listener(super.getZooKeeperServerListener());
+        }
+
+        @Override
+        protected void shutdownComponents() {
+            super.shutdownComponents();
+            peer.held().awaitEndOf(this);
         }
     }
 }

@@ -19,6 +19,7 @@ import io.arkeeper.member.connection.LabelledCounter;
 import io.arkeeper.member.database.DatabaseForClients;
 import io.arkeeper.member.database.GuardedDatabase;
 import io.arkeeper.member.database.ServerFailures;
+import io.arkeeper.member.failover.Heartbeat;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.metrics.CounterSet;
-import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
+import org.apache.zookeeper.server.HoldableConnection;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -208,6 +209,10 @@ public class GuardedPeer extends QuorumPeer {
 
     final Duration silenceLimit() {
         return Failover.silenceLimit(Duration.ofMillis(getTickTime()), getSyncLimit());
+    }
+
+    final Duration heartbeatPeriod() {
+        return Heartbeat.period(silenceLimit(), Duration.ofMillis(getTickTime()));
     }
 
     /** Not where a read-only server takes over between terms, or followers ask about sessions in the name of observers. */
@@ -425,11 +430,9 @@ public class GuardedPeer extends QuorumPeer {
         }
     }
 
-    /** The session has connected to another member. */
-    final void closeConnectionOf(long session) {
-        if (holdsConnections()) {
-            clientPorts().forEach(port -> port.closeSession(session, DisconnectReason.CLIENT_RECONNECT));
-        }
+    /** The session's connection to this member. */
+    final Optional<HoldableConnection> connectionOf(long session) {
+        return HoldableConnection.of(cnxnFactory, session).or(() -> HoldableConnection.of(secureCnxnFactory, session));
     }
 
     private Stream<ServerCnxnFactory> clientPorts() {

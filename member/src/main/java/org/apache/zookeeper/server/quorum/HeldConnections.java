@@ -1,6 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.connection.LabelledCounter;
+import io.arkeeper.member.failover.HoldLimit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,9 @@ import org.apache.zookeeper.metrics.CounterSet;
 import org.apache.zookeeper.server.HoldableConnection;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
+import org.apache.zookeeper.server.ServerMetrics;
 import org.apache.zookeeper.server.WaitingServer;
+import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,15 +31,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Watch events wait in the connection, because the tree changes by transactions that may never be committed. If the
  * next leader lacks one of them, it has the tree replaced, and all connections close.
+ *
+ * <p>{@link HoldLimit} proves that no hold hides the expiry of a session, and {@link SessionMoves} that none delivers a
+ * write that its client has given up. {@code docs/design/elections.md} lists the other rules.
  */
 final class HeldConnections {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeldConnections.class);
-    private static final Duration LONGEST = Duration.ofSeconds(5);
-    private static final int PART_OF_SESSION =
-            3; // an idle client has heard nothing for a third, and gives up after two
-    private static final Duration FOR_READS = Duration.ofMillis(100);
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration MAX_WAIT_FOR_READS = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** How a hold ends. */
     enum Outcome {
@@ -60,10 +63,16 @@ final class HeldConnections {
     private final CounterSet outcomes = LabelledCounter.of(
             "arkeeper_held_connections_total", Stream.of(Outcome.values()).map(Outcome::key));
 
-    // all guarded by this
+    // both changed only under this object's lock
     private final Map<HoldableConnection, Held> held = new HashMap<>();
-    private Optional<Serving> serving = Optional.empty();
-    private Optional<ZooKeeperServer> ending = Optional.empty();
+    private volatile Optional<Serving> serving = Optional.empty();
+
+    HeldConnections() {
+        ServerMetrics.getMetrics()
+                .getMetricsProvider()
+                .getRootContext()
+                .registerGauge("arkeeper_holds_connections", () -> canHold() ? 1 : 0);
+    }
 
     /**
      * The term ends, or an attempt to begin one. Closes each connection that cannot be held.
@@ -72,14 +81,19 @@ final class HeldConnections {
      */
     void hold(List<ServerCnxn> connections, Duration syncTime) {
         List<HoldableConnection> begun = begin(connections, syncTime);
-        long end = System.nanoTime() + FOR_READS.toNanos();
+        if (closeOverdue() && !begun.isEmpty()) {
+            Thread.ofPlatform().daemon().name("held-connections").start(this::closeInTime);
+        }
+        long end = System.nanoTime() + MAX_WAIT_FOR_READS.toNanos();
         while (begun.stream().anyMatch(HeldConnections::awaitsRead) && System.nanoTime() - end < 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
         closeIf(connection -> !connection.isAnswered(), Outcome.UNANSWERED_REQUEST);
-        if (!begun.isEmpty()) {
-            Thread.ofPlatform().daemon().name("held-connections").start(this::closeInTime);
-        }
+    }
+
+    /** Whether connections would be held if the term ended now. */
+    boolean canHold() {
+        return serving.filter(now -> now.term().ledNanos().isPresent()).isPresent();
     }
 
     private static boolean awaitsRead(HoldableConnection connection) {
@@ -87,9 +101,8 @@ final class HeldConnections {
     }
 
     private synchronized List<HoldableConnection> begin(List<ServerCnxn> connections, Duration syncTime) {
-        Optional<Serving> ended = serving.filter(now -> now.term().recordsMoves());
+        Optional<Serving> ended = canHold() ? serving : Optional.empty();
         serving = Optional.empty();
-        ending = ended.map(now -> now.term().server());
         List<HoldableConnection> open = new ArrayList<>();
         for (ServerCnxn connection : connections) {
             HoldableConnection.of(connection)
@@ -97,26 +110,29 @@ final class HeldConnections {
                     .ifPresentOrElse(open::add, () -> connection.close(DisconnectReason.SERVER_SHUTDOWN));
         }
         open.removeIf(held::containsKey);
-        ended.filter(_ -> !open.isEmpty()).ifPresent(now -> holdAll(open, now, syncTime));
+        if (!open.isEmpty()) {
+            holdAll(open, ended.orElseThrow(), syncTime);
+        }
         return open;
     }
 
     private void holdAll(List<HoldableConnection> connections, Serving ended, Duration syncTime) {
-        WaitingServer meanwhile = new WaitingServer(ended.term().server().getZKDatabase());
-        long longest = Math.min(
-                LONGEST.toNanos(), syncTime.minus(ended.term().silence()).toNanos());
+        ZKDatabase database = ended.term().server().getZKDatabase();
+        WaitingServer meanwhile = new WaitingServer(database);
+        HoldLimit limit =
+                new HoldLimit(System.nanoTime(), ended.term().ledNanos().orElseThrow(), syncTime);
         for (HoldableConnection connection : connections) {
-            long session = TimeUnit.MILLISECONDS.toNanos(connection.sessionTimeout());
+            // A new leader takes the timeout with which the session began.
+            int first = database.getSessionWithTimeOuts().getOrDefault(connection.session(), Integer.MAX_VALUE);
+            Duration timeout = Duration.ofMillis(Math.min(first, connection.sessionTimeout()));
             connection.hold(meanwhile);
-            held.put(
-                    connection,
-                    new Held(ended.epoch(), System.nanoTime() + Math.min(longest, session / PART_OF_SESSION)));
+            held.put(connection, new Held(ended.epoch(), limit.deadlineNanos(connection.touchedNanos(), timeout)));
         }
     }
 
     private void closeInTime() {
         while (closeOverdue()) {
-            LockSupport.parkNanos(LOOK.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
@@ -127,14 +143,12 @@ final class HeldConnections {
         return !held.isEmpty();
     }
 
-    /** Called before the log is applied to the tree. Two threads could apply a transaction, and fire its watches, twice. */
-    void awaitFormerServer() {
-        Optional<ZooKeeperServer> former;
-        synchronized (this) {
-            former = ending.filter(_ -> !held.isEmpty());
-            ending = Optional.empty();
-        }
-        if (former.filter(server -> !ApplyThread.endsWithin(server, LONGEST)).isPresent()) {
+    /**
+     * Each server calls this when it has told its threads to end, whether or not its term has served. ZooKeeper applies the
+     * log to the tree next, and two threads could apply a transaction, and fire its watches, twice.
+     */
+    void awaitEndOf(ZooKeeperServer former) {
+        if (closeOverdue() && !ApplyThread.endsWithin(former, HoldLimit.MAX_HOLD)) {
             closeIf(_ -> true, Outcome.TIMED_OUT);
         }
     }
@@ -162,17 +176,18 @@ final class HeldConnections {
         Map<Long, Integer> timeouts = new HashMap<>();
         synchronized (this) {
             held.keySet().stream()
-                    .filter(HoldableConnection::isInSession)
+                    .filter(connection -> connection.isInSession() && !connection.hasMovedAway())
                     .forEach(connection -> timeouts.put(connection.session(), connection.sessionTimeout()));
         }
+        long askedNanos = System.nanoTime();
         try {
-            now.term().claim(timeouts, confirmed -> resume(now, confirmed));
+            now.term().claim(timeouts, confirmed -> resume(now, confirmed, askedNanos));
         } catch (IOException e) {
             LOG.debug("cannot ask the leader about held sessions; its term ends", e);
         }
     }
 
-    private synchronized void resume(Serving now, Set<Long> confirmed) {
+    private synchronized void resume(Serving now, Set<Long> confirmed, long askedNanos) {
         if (!serving.equals(Optional.of(now))) {
             return;
         }
@@ -180,6 +195,7 @@ final class HeldConnections {
         closeIf(connection -> !confirmed.contains(connection.session()), Outcome.NOT_CONFIRMED);
         for (HoldableConnection connection : held.keySet()) {
             try {
+                connection.touched(askedNanos);
                 connection.resume(now.term().server());
                 outcomes.inc(Outcome.RESUMED.key());
             } catch (IOException | RuntimeException e) {

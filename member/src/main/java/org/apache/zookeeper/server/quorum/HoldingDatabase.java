@@ -3,7 +3,6 @@ package org.apache.zookeeper.server.quorum;
 import io.arkeeper.member.activity.Event;
 import io.arkeeper.member.database.NotApplied;
 import io.arkeeper.member.database.WatchedDatabase;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.function.Consumer;
 import org.apache.jute.Record;
@@ -46,20 +45,14 @@ final class HoldingDatabase extends WatchedDatabase {
         super.clear();
     }
 
-    @Override
-    public long fastForwardDataBase() throws IOException {
-        peer.held().awaitFormerServer();
-        return super.fastForwardDataBase();
-    }
-
     /** Called after each transaction, whether it came from the leader or from the log. */
     @Override
     public void addCommittedProposal(Request request) {
         if (request.getHdr() != null) {
             super.addCommittedProposal(request);
-            if (SessionMoves.movesAwayFrom(peer.getMyId(), request.getHdr())) {
-                peer.closeConnectionOf(request.getHdr().getClientId());
-            }
+            SessionMoves.destination(request.getHdr())
+                    .ifPresent(member -> peer.connectionOf(request.getHdr().getClientId())
+                            .ifPresent(connection -> connection.sessionMoved(member != peer.getMyId())));
         }
         if (request instanceof AppliedRequest own) {
             own.applied();

@@ -1,11 +1,15 @@
 package org.apache.zookeeper.server.quorum;
 
+import io.arkeeper.member.failover.Renewal;
 import io.arkeeper.member.failover.SessionClaims;
-import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.zookeeper.common.Time;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.util.ZxidUtils;
 
@@ -48,6 +52,9 @@ final class LeaderOwnTerm implements Term {
      */
     synchronized Optional<String> end() {
         majority.close();
+        if (leading.isPresent() && peer.holdsConnections()) {
+            noteTouches();
+        }
         leading = Optional.empty();
         if (steppedDown.isPresent()) {
             Thread.interrupted();
@@ -55,9 +62,33 @@ final class LeaderOwnTerm implements Term {
         return steppedDown;
     }
 
+    /** The leader's own tracker knows when each session would expire. */
+    private void noteTouches() {
+        long now = System.nanoTime();
+        long nowMillis = Time.currentElapsedTime();
+        server.getSessionExpiryMap().forEach((expiryMillis, sessions) -> sessions.stream()
+                .flatMap(session -> peer.connectionOf(session).stream())
+                .forEach(connection -> connection.touched(
+                        now + TimeUnit.MILLISECONDS.toNanos(expiryMillis - nowMillis - connection.sessionTimeout()))));
+    }
+
+    /** Touches a member's sessions, as ZooKeeper does for the answer to a ping, and confirms that. */
+    void renew(Renewal renewal, LearnerHandler member) {
+        majority.followed().repeated(member.getSid(), renewal.heartbeatNanos());
+        Set<Long> touched = new HashSet<>();
+        renewal.timeouts().forEach((session, timeout) -> {
+            if (server.getSessionTracker().touchSession(session, timeout)) {
+                touched.add(session);
+            }
+        });
+        long led = majority.followed().majorityNanos();
+        byte[] receipt = renewal.receipt(System.nanoTime() - led, touched).bytes();
+        member.queuePacket(new QuorumPacket(Leader.REVALIDATE, -1, receipt, null));
+    }
+
     /** Answers a member's question about the sessions that it holds. */
     void answerClaim(QuorumPacket question, LearnerHandler member) {
-        Set<Long> confirmed = recordsMoves()
+        Set<Long> confirmed = peer.holdsConnections()
                 ? server.moves().claim(SessionClaims.readQuestion(question.getData()), member.getSid(), member)
                 : Set.of();
         member.queuePacket(new QuorumPacket(Leader.REVALIDATE, -1, SessionClaims.answer(confirmed), null));
@@ -69,13 +100,8 @@ final class LeaderOwnTerm implements Term {
     }
 
     @Override
-    public boolean recordsMoves() {
-        return peer.holdsConnections();
-    }
-
-    @Override
-    public Duration silence() {
-        return majority.silence();
+    public OptionalLong ledNanos() {
+        return peer.holdsConnections() ? OptionalLong.of(majority.followed().majorityNanos()) : OptionalLong.empty();
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.apache.zookeeper.server.quorum;
 import io.arkeeper.member.Loop;
 import io.arkeeper.member.failover.Heartbeat;
 import io.arkeeper.member.failover.LeaderInput;
+import io.arkeeper.member.failover.Renewal;
 import io.arkeeper.member.failover.SessionClaims;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -11,17 +12,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.jute.BinaryInputArchive;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.RequestRecord;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.util.ZxidUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A follower's or an observer's side of the connection to the leader: it ends the term when the leader is silent, and
- * asks the leader about held sessions.
+ * A follower's or an observer's side of the connection to the leader: it ends the term when the leader is silent,
+ * renews its clients' sessions, and asks the leader about held ones.
  *
  * <p>Silence counts only under a leader that has promised to step down as soon. One of an earlier version would serve on
  * for {@code syncTicks}, while its successor ends the sessions of its clients.
@@ -41,6 +46,7 @@ final class LearnerTerm implements Term, AutoCloseable {
     private final Loop beating;
     private volatile Optional<Heartbeat> promised = Optional.empty();
     private volatile long pingedNanos;
+    private volatile OptionalLong ledNanos = OptionalLong.empty();
     private volatile Optional<Consumer<Set<Long>>> claimant = Optional.empty();
 
     /** Call it when the learner has connected, before it reads. */
@@ -48,7 +54,7 @@ final class LearnerTerm implements Term, AutoCloseable {
         this.peer = peer;
         this.learner = learner;
         this.input = new LeaderInput(learner.sock);
-        this.period = peer.silenceLimit().dividedBy(Heartbeat.PER_LIMIT);
+        this.period = peer.heartbeatPeriod();
         this.beating = new Loop("heartbeat", period, this::beat);
         learner.leaderIs = BinaryInputArchive.getArchive(new BufferedInputStream(input, READ_AT_ONCE));
     }
@@ -59,17 +65,24 @@ final class LearnerTerm implements Term, AutoCloseable {
         beating.start();
     }
 
-    void pinged(QuorumPacket ping) throws IOException {
+    /** Notes the ping, and answers it with a {@link Renewal} if the leader takes those. */
+    boolean answers(QuorumPacket ping) throws IOException {
         pingedNanos = System.nanoTime();
         Optional<Heartbeat> heartbeat = Heartbeat.read(ping.getData());
-        if (heartbeat.isEmpty()) {
-            return;
+        if (heartbeat.isPresent()) {
+            promised = heartbeat;
+            Optional<Duration> leaders = heartbeat.get().stepsDownAfter();
+            if (leaders.isPresent() && peer.failover().detectSilence()) {
+                input.limitTo(Collections.max(List.of(leaders.get(), peer.silenceLimit())));
+            }
         }
-        promised = heartbeat;
-        Optional<Duration> leaders = heartbeat.get().stepsDownAfter();
-        if (leaders.isPresent() && peer.failover().detectSilence()) {
-            input.limitTo(Collections.max(List.of(leaders.get(), peer.silenceLimit())));
+        OptionalLong heartbeatNanos = promised.map(Heartbeat::sentNanos).orElse(OptionalLong.empty());
+        if (heartbeatNanos.isEmpty() || !peer.holdsConnections()) {
+            return false;
         }
+        Renewal renewal = new Renewal(pingedNanos, heartbeatNanos.getAsLong(), learner.zk.getTouchSnapshot());
+        learner.request(new Request(null, 0, 0, OpCode.ping, RequestRecord.fromBytes(renewal.bytes()), List.of()));
+        return true;
     }
 
     /** Answers in place of the thread that reads, while that is busy with a long packet, a name or the volume. */
@@ -77,7 +90,7 @@ final class LearnerTerm implements Term, AutoCloseable {
         Duration late = period.multipliedBy(2);
         if (promised.isPresent()
                 && System.nanoTime() - pingedNanos > late.toNanos()
-                && silence().compareTo(late) < 0) {
+                && input.silence().compareTo(late) < 0) {
             try {
                 learner.writePacket(new QuorumPacket(Leader.PING, 0, new byte[0], null), true);
             } catch (IOException e) {
@@ -92,14 +105,8 @@ final class LearnerTerm implements Term, AutoCloseable {
     }
 
     @Override
-    public boolean recordsMoves() {
-        return peer.holdsConnections()
-                && promised.filter(Heartbeat::recordsMoves).isPresent();
-    }
-
-    @Override
-    public Duration silence() {
-        return input.silence();
+    public OptionalLong ledNanos() {
+        return ledNanos;
     }
 
     @Override
@@ -108,12 +115,24 @@ final class LearnerTerm implements Term, AutoCloseable {
         learner.writePacket(new QuorumPacket(Leader.REVALIDATE, -1, SessionClaims.question(timeouts), null), true);
     }
 
-    /** Takes the packet if it is the answer to {@link #claim}. */
+    /** Takes the packet if it is the answer to a renewal or to {@link #claim}. */
     boolean takes(QuorumPacket revalidation) {
-        boolean matches = SessionClaims.matches(revalidation.getData());
-        claimant.filter(_ -> matches)
-                .ifPresent(waiting -> waiting.accept(SessionClaims.readAnswer(revalidation.getData())));
-        return matches;
+        byte[] data = revalidation.getData();
+        if (!SessionClaims.matches(data)) {
+            return false;
+        }
+        Renewal.Receipt.read(data)
+                .ifPresentOrElse(
+                        this::renewed,
+                        () -> claimant.ifPresent(waiting -> waiting.accept(SessionClaims.readAnswer(data))));
+        return true;
+    }
+
+    private void renewed(Renewal.Receipt receipt) {
+        for (long session : receipt.sessions()) {
+            peer.connectionOf(session).ifPresent(connection -> connection.touched(receipt.touchedNanos()));
+        }
+        ledNanos = OptionalLong.of(receipt.ledNanos());
     }
 
     @Override

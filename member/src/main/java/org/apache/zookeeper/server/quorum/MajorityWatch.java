@@ -1,6 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.Loop;
+import io.arkeeper.member.failover.FollowedUntil;
 import io.arkeeper.member.failover.FullHeap;
 import io.arkeeper.member.failover.HeardFollowers;
 import io.arkeeper.member.failover.Heartbeat;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -36,6 +38,7 @@ final class MajorityWatch implements AutoCloseable {
     private final Loop listening;
     private final Promise promise;
     private final FullHeap fullHeap = FullHeap.ofProcess();
+    private final FollowedUntil followed = new FollowedUntil(System.nanoTime());
     private long lookedNanos;
     private int tick = -1;
     private long tickedNanos;
@@ -46,8 +49,8 @@ final class MajorityWatch implements AutoCloseable {
         this.leader = leader;
         this.stepDown = stepDown;
         this.limit = peer.silenceLimit();
-        this.promise = new Promise(limit, peer.syncTime());
-        Duration period = limit.dividedBy(Heartbeat.PER_LIMIT);
+        Duration period = peer.heartbeatPeriod();
+        this.promise = new Promise(limit, peer.syncTime(), period);
         this.followers = new HeardFollowers(limit, period);
         this.beating = new Loop("heartbeat", period, this::beat);
         this.listening = new Loop("majority-watch", period, this::listen);
@@ -67,7 +70,8 @@ final class MajorityWatch implements AutoCloseable {
         }
         Optional<Duration> stepsDownAfter =
                 peer.failover().detectSilence() ? promise.make(fullHeap.getAsBoolean()) : Optional.empty();
-        byte[] heartbeat = new Heartbeat(stepsDownAfter, peer.holdsConnections()).bytes();
+        OptionalLong now = peer.holdsConnections() ? OptionalLong.of(System.nanoTime()) : OptionalLong.empty();
+        byte[] heartbeat = new Heartbeat(stepsDownAfter, now).bytes();
         leader.getLearners().stream()
                 .filter(learner -> learner.packetsReceived.get() > 0) // counted from the end of its synchronization
                 .forEach(learner -> learner.queuePacket(new QuorumPacket(Leader.PING, 0, heartbeat, null)));
@@ -99,6 +103,7 @@ final class MajorityWatch implements AutoCloseable {
                         .map(LearnerHandler::getSid)
                         .collect(Collectors.toSet()));
         lookedNanos = now;
+        followed.update(now, this::isMajority);
         Set<Long> heard = followers.heard();
         if (isMajority(heard)) {
             promise.heardMajority();
@@ -133,9 +138,8 @@ final class MajorityWatch implements AutoCloseable {
         return voters.hasAllQuorums();
     }
 
-    /** Since how long it has heard no majority. */
-    Duration silence() {
-        return followers.silenceOf(this::isMajority);
+    FollowedUntil followed() {
+        return followed;
     }
 
     @Override

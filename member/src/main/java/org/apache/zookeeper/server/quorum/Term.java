@@ -1,8 +1,9 @@
 package org.apache.zookeeper.server.quorum;
 
+import io.arkeeper.member.failover.HoldLimit;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -12,11 +13,11 @@ interface Term {
 
     ZooKeeperServer server();
 
-    /** Whether the leader has said that it commits each move of a session, see {@link SessionMoves}. */
-    boolean recordsMoves();
-
-    /** Since how long a follower has not heard its leader, or a leader its majority. */
-    Duration silence();
+    /**
+     * The last moment at which the leader is known to have had a majority, see {@link HoldLimit}. Empty while connections
+     * cannot be held.
+     */
+    OptionalLong ledNanos();
 
     /**
      * Asks the leader which sessions may continue at this member.

@@ -61,6 +61,7 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(
                         resideInAnyPackage("java.io..", "java.nio..", "java.net..", "java.util.concurrent..")
+                                .and(not(resideInAnyPackage("java.nio.charset")))
                                 .and(not(assignableTo(InputStream.class)))) // certificates are read from one, of bytes
                 .check(MEMBER);
     }

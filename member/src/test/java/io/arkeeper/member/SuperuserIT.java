@@ -40,6 +40,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
@@ -310,6 +311,25 @@ final class SuperuserIT {
             await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.log())
                     .containsPattern("\"audit\":true.*super:jane@example.com.*\"znode\":\"/for-app\"")
                     .contains("of the superuser, for jane@example.com: create /for-app: OK"));
+        }
+    }
+
+    @Test
+    void noLogHasALoginWithoutAColon_orAPasswordFromAnAcl() throws Exception {
+        try (MemberProcess member = member("auditLog=true\n");
+                ZooKeeper session = session(CLIENTS)) {
+            present(session, ticket(CONTROL, session));
+            session.addAuthInfo("digest", "PLANTED".getBytes(UTF_8));
+            session.addAuthInfo("digest", "ann:PLANTED".getBytes(UTF_8));
+            session.create("/a", new byte[0], ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+            List<ACL> acl = new ArrayList<>(session.getACL("/a", null));
+            acl.addFirst(new ACL(Perms.ALL, new Id("auth", "ann:PLANTED:r")));
+            session.setACL("/a", acl, -1);
+
+            await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.log())
+                    .containsPattern("\"audit\":true.*\"user\":\"[^\"]*ann.*\"acl\":\".*digest:ann:")
+                    .containsPattern("setAcl /a to .*digest:ann:.*: OK"));
+            assertThat(member.log().lines()).noneMatch(line -> line.contains("PLANTED"));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.arkeeper.member.audit;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.auth.AclSecrets;
 import io.arkeeper.member.log.Logging;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,6 +40,7 @@ public final class AuditLog implements AuditLogger {
         fields.put("audit", true); // distinguishes these lines from those of the log
         fields.put("time", clock.instant().toString());
         event.getLogEntries().forEach(entry -> fields.put(entry.getKey(), entry.getValue()));
+        fields.computeIfPresent("acl", (_, acl) -> AclSecrets.removedFrom(acl.toString()));
         fields.put("result", event.getResult().name().toLowerCase(Locale.ROOT));
         try {
             lines.accept(JSON.std.asString(fields));

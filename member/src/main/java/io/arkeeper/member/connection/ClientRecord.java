@@ -46,15 +46,8 @@ public record ClientRecord(long session, RecordedClient client) {
                 address, users.isEmpty() ? Optional.empty() : Optional.of(shortened(String.join(",", users)))));
     }
 
-    /** The id of an unknown scheme may be a secret, and that of {@code digest} ends with a password's hash. */
     private static String user(Id id) {
-        String name =
-                switch (id.getScheme()) {
-                    case "sasl", "x509", "super" -> id.getId();
-                    case "digest" ->
-                        id.getId().substring(0, Math.max(0, id.getId().indexOf(':')));
-                    default -> "";
-                };
+        String name = Callers.user(id);
         return name.isEmpty() ? id.getScheme() : id.getScheme() + ":" + shortened(name);
     }
 

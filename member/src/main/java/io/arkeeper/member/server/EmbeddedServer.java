@@ -152,6 +152,7 @@ public final class EmbeddedServer {
                     e);
         }
         ProviderRegistry.initialize(); // with those of this file, whatever was asked for in this process before
+        DigestScheme.install();
         ClientAnswerMemory.limitMultiRead();
         Loop purge = new Loop("purge", config.purgePeriod(), () -> purge(config));
 

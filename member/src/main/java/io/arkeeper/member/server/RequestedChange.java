@@ -1,5 +1,6 @@
 package io.arkeeper.member.server;
 
+import io.arkeeper.core.auth.AclSecrets;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ record RequestedChange(int id, Optional<String> change) {
         request.getAcl()
                 .forEach(grant -> grants.add("%s:%s:%d"
                         .formatted(grant.getId().getScheme(), grant.getId().getId(), grant.getPerms())));
-        return "setAcl %s to %s".formatted(request.getPath(), grants);
+        return "setAcl %s to %s".formatted(request.getPath(), AclSecrets.removedFrom(grants.toString()));
     }
 
     private static String reconfig(ReconfigRequest request) {

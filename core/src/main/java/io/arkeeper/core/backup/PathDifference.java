@@ -14,14 +14,16 @@ public record PathDifference(Kind kind, String path, String sentence) {
         DELETE,
         /** Its sequence counter is advanced. */
         SEQUENCE,
+        /** Also where it is deleted first, to get another kind. */
         CREATE,
+        /** Its data or its quota. */
         DATA,
         ACL,
-        /** It is not in the backup, and stays because an ephemeral node is below it. */
+        /** It is not in the backup and stays, or its quota stays as it is. */
         KEPT,
         /** Its deletion also loses its sequence counter. */
         COUNTER_LOST,
-        /** It cannot be restored, because it is an ephemeral node now. */
+        /** It cannot be restored, because it is an ephemeral node now, or one is below it. */
         EPHEMERAL,
         /** It cannot be restored, because the request exceeds the members' limit. */
         TOO_LARGE,

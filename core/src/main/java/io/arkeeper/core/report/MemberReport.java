@@ -150,6 +150,11 @@ public record MemberReport(
         return adoption.filter(AdoptionReport::isPending).isPresent();
     }
 
+    /** Whether it runs version 0.1 or 0.2. */
+    public boolean isBefore030() {
+        return version.filter(number -> number.matches("0\\.[12]\\..*")).isPresent();
+    }
+
     /** The transactions of its log that keep it from starting. */
     public Optional<ApplyFailure> failsToStartAt() {
         return applyFailure.filter(_ -> cause.equals(Optional.of(Cause.TRANSACTION_FAILED)));

@@ -51,6 +51,10 @@ public final class DataRequests {
                 .znode(path(request), request.integer("offset").orElse(0)));
     }
 
+    public Map<String, Object> owners(Tree request) throws InterruptedException {
+        return read(request, tree -> new ZnodeReads(tree).owners(request.texts("paths")));
+    }
+
     public Map<String, Object> children(Tree request) throws InterruptedException {
         String filter = request.text("filter").orElse("");
         Work page = tree -> new ZnodeReads(tree)

@@ -2,6 +2,7 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.auth.DigestIds;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.server.StoredTree;
@@ -58,9 +59,22 @@ record ZnodeReads(StoredTree tree) {
                 "scheme",
                 scheme,
                 "id",
-                scheme.equals("digest") ? id.substring(0, id.indexOf(':') + 1) + "x" : id,
+                scheme.equals("digest") ? DigestIds.user(id) + ":x" : id,
                 "permissions",
                 ZKUtil.getPermString(acl.getPerms()));
+    }
+
+    /** Of those that exist. */
+    Map<String, Object> owners(List<String> paths) {
+        return Map.of(
+                "znodes",
+                paths.stream()
+                        .flatMap(
+                                path -> tree
+                                        .owner(ZnodePaths.checked(path))
+                                        .map(owner -> Map.of("path", path, "owner", owner))
+                                        .stream())
+                        .toList());
     }
 
     /** With a filter it reads all names, to count those that match. */

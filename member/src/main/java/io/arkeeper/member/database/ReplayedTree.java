@@ -12,14 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.jute.BinaryInputArchive;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
-import org.apache.zookeeper.server.EphemeralType;
 import org.apache.zookeeper.server.TxnLogEntry;
 import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.Util;
@@ -45,12 +43,10 @@ public final class ReplayedTree {
 
     /**
      * @param data null where the znode was created with null
-     * @param ttl milliseconds; -1 unless the mode has one
      * @param sequence the number that its next sequential child gets
      */
     @SuppressWarnings("ArrayRecordComponent") // shared with the tree, and never compared
-    public record Znode(
-            byte[] data, List<ACL> acl, CreateMode mode, long ttl, int sequence, long czxid, Set<String> children) {}
+    public record Znode(byte[] data, List<ACL> acl, ZnodeKind kind, int sequence, long czxid, Set<String> children) {}
 
     /** @param snapshot the ACLs, then the znodes */
     public ReplayedTree(InputStream snapshot) throws IOException {
@@ -94,24 +90,14 @@ public final class ReplayedTree {
     }
 
     public Optional<Znode> znode(String path) {
-        return Optional.ofNullable(tree.getNode(path)).map(node -> {
-            long owner = node.stat.getEphemeralOwner();
-            CreateMode mode =
-                    switch (EphemeralType.get(owner)) {
-                        case VOID -> CreateMode.PERSISTENT;
-                        case NORMAL -> CreateMode.EPHEMERAL;
-                        case CONTAINER -> CreateMode.CONTAINER;
-                        case TTL -> CreateMode.PERSISTENT_WITH_TTL;
-                    };
-            return new Znode(
-                    node.getData(),
-                    tree.getACL(node),
-                    mode,
-                    mode.isTTL() ? EphemeralType.TTL.getValue(owner) : -1,
-                    node.stat.getCversion(),
-                    node.stat.getCzxid(),
-                    node.getChildren());
-        });
+        return Optional.ofNullable(tree.getNode(path))
+                .map(node -> new Znode(
+                        node.getData(),
+                        tree.getACL(node),
+                        ZnodeKind.of(node.stat.getEphemeralOwner()),
+                        node.stat.getCversion(),
+                        node.stat.getCzxid(),
+                        node.getChildren()));
     }
 
     /** Writes a snapshot without sessions, from which a server starts in a later epoch than the given one. */

@@ -55,6 +55,7 @@ record BackupRoutes(Member member, RestoreRequests restores) {
         return HttpAnswer.json(JSON.std.asString(new FieldWriter()
                 .putAll(restores.programContext())
                 .putIfKnown("txnLog", member.settings().txnLog().map(Path::toString))
+                .putIfKnown("saslUsers", member.auth().saslUsers())
                 .put("ownZnodes", PresentData.BUILT_IN_ZNODES + chroots())
                 .toMap()));
     }

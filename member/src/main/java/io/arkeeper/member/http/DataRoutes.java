@@ -43,17 +43,18 @@ final class DataRoutes implements AutoCloseable {
 
     void addTo(Routes control) {
         int longest = Math.clamp(2L * requestBytes + OTHER_FIELDS, 0, Integer.MAX_VALUE - 1); // Base64, or two paths
-        Map.<String, Request>of(
-                        "/data/state", requests::state,
-                        "/data/znode", requests::znode,
-                        "/data/children", requests::children,
-                        "/data/search", requests::search,
-                        "/data/sizes", requests::sizes,
-                        "/data/subtrees", requests::subtrees,
-                        "/data/deletion", requests::deletion,
-                        "/data/write", requests::write,
-                        "/data/create", requests::create,
-                        "/data/delete", requests::delete)
+        Map.<String, Request>ofEntries(
+                        Map.entry("/data/state", requests::state),
+                        Map.entry("/data/znode", requests::znode),
+                        Map.entry("/data/owners", requests::owners),
+                        Map.entry("/data/children", requests::children),
+                        Map.entry("/data/search", requests::search),
+                        Map.entry("/data/sizes", requests::sizes),
+                        Map.entry("/data/subtrees", requests::subtrees),
+                        Map.entry("/data/deletion", requests::deletion),
+                        Map.entry("/data/write", requests::write),
+                        Map.entry("/data/create", requests::create),
+                        Map.entry("/data/delete", requests::delete))
                 .forEach((path, request) ->
                         control.onJson(path, body -> answer(request, body)).longestBody(path, longest));
     }

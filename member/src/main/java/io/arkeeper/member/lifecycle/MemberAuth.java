@@ -116,6 +116,15 @@ public final class MemberAuth implements AutoCloseable {
         return logins;
     }
 
+    /** The names with which clients can log in by SASL. Empty with Kerberos, where only the KDC knows them. */
+    public Optional<List<String>> saslUsers() {
+        return logins.kerberos().isPresent()
+                ? Optional.empty()
+                : Optional.of(logins.users()
+                        .map(users -> List.copyOf(users.get().byUser().keySet()))
+                        .orElse(List.of()));
+    }
+
     /** Why new users or keys are refused, or why clients are. */
     public List<String> warnings() {
         return Stream.concat(

@@ -57,6 +57,11 @@ public final class StoredTree {
         return CountingTree.node(tree, path).map(tree::getACL);
     }
 
+    /** The stored {@code ephemeralOwner}, which also marks containers and TTLs. Empty if the znode does not exist. */
+    public Optional<Long> owner(byte[] path) {
+        return CountingTree.node(tree, path).map(node -> node.stat.getEphemeralOwner());
+    }
+
     /**
      * The paths of the next children, in the order of their bytes.
      *

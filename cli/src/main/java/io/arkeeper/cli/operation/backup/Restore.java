@@ -60,6 +60,11 @@ public final class Restore {
                     ExitCode.NO_QUORUM,
                     "no member serves, and --path writes like a client; fix that first, or restore without --path");
         }
+        if (reader.isBefore030()) {
+            listener.warning(
+                    "%s runs a version before 0.3.0, so the restore may miss the kinds of existing znodes, quotas, and ACLs that are in no backup; upgrade it first for those"
+                            .formatted(reader.name()));
+        }
         FieldWriter request =
                 request().put("path", znode).put("user", members.client().user());
         return new RestoreResult.OfPath(

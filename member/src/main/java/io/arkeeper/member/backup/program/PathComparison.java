@@ -5,12 +5,13 @@ import io.arkeeper.member.database.ReplayedTree;
 import io.arkeeper.member.database.SequenceNumbers;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import org.apache.zookeeper.KeeperException;
@@ -30,6 +31,8 @@ final class PathComparison {
     private final List<PathDifference> obstacles = new ArrayList<>();
     private final List<PathDifference> remarks = new ArrayList<>();
     private final Map<String, Integer> counters = new LinkedHashMap<>(); // as they are now; parents before children
+    private final NavigableMap<String, Stat> recreated = new TreeMap<>();
+    private final NavigableMap<String, Stat> ephemerals = new TreeMap<>();
 
     private PathComparison(ReplayedTree backup, ZooKeeper live, boolean sameHistory) {
         this.backup = backup;
@@ -56,6 +59,15 @@ final class PathComparison {
         return counters.keySet();
     }
 
+    /** The znodes of the backup that exist, and may have been created again since. So may all below them. */
+    NavigableMap<String, Stat> recreated() {
+        return recreated;
+    }
+
+    NavigableMap<String, Stat> ephemerals() {
+        return ephemerals;
+    }
+
     /** @param later for each of {@link #withNewCounters}, the first number that it has not issued after the moment */
     PathPlan plan(ToIntFunction<String> later) {
         List<PathChange> all = new ArrayList<>(changes);
@@ -65,7 +77,6 @@ final class PathComparison {
                 all.add(new PathChange(now == MISSING ? PathChange.Kind.CREATE : PathChange.Kind.SEQUENCE, path, next));
             }
         });
-        all.sort(Comparator.comparing(PathChange::kind));
         return new PathPlan(all, obstacles, remarks);
     }
 
@@ -103,13 +114,16 @@ final class PathComparison {
             return wanted.isPresent();
         }
         if (stat.getEphemeralOwner() != 0) {
+            ephemerals.put(path, stat);
             wanted.ifPresent(_ -> obstacles.add(ephemeral(path, stat)));
             return true;
         }
         if (path.equals("/zookeeper")) {
             return true;
         }
-        wanted.ifPresent(_ -> compareCounter(path, stat));
+        if (wanted.isPresent() && compareCounter(path, stat)) {
+            recreated.put(path, stat);
+        }
         boolean hasChildren = false;
         for (String name : present) {
             hasChildren |= compare(child(path, name));
@@ -162,11 +176,14 @@ final class PathComparison {
                 .forEach(name -> create(child(path, name)));
     }
 
-    /** A znode that has existed since the moment has counted all that it issued. */
-    private void compareCounter(String path, Stat stat) {
-        if (!sameHistory || stat.getCzxid() != backup.znode(path).orElseThrow().czxid()) {
+    /** A znode that has existed since the moment has counted all that it issued. Returns whether it may be another. */
+    private boolean compareCounter(String path, Stat stat) {
+        boolean isAnother = !sameHistory
+                || stat.getCzxid() != backup.znode(path).orElseThrow().czxid();
+        if (isAnother) {
             counters.put(path, counter(stat));
         }
+        return isAnother;
     }
 
     private int firstUnused(String path) {
@@ -190,6 +207,11 @@ final class PathComparison {
     /** The counter counts creations; the cversion that clients see counts deletions too. */
     static int counter(Stat stat) {
         return (stat.getCversion() + stat.getNumChildren()) >>> 1;
+    }
+
+    /** Whether the path is that of the ancestor, or lies below it. */
+    static boolean isIn(String path, String ancestor) {
+        return path.equals(ancestor) || path.startsWith(child(ancestor, ""));
     }
 
     static String child(String parent, String name) {

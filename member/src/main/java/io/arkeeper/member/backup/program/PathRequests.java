@@ -61,7 +61,7 @@ record PathRequests(ReplayedTree backup, int limit) {
         return new PathPlan(changes, obstacles, plan.remarks());
     }
 
-    private boolean fits(PathChange change) {
+    boolean fits(PathChange change) {
         return bytes(change) <= limit;
     }
 
@@ -80,7 +80,7 @@ record PathRequests(ReplayedTree backup, int limit) {
                     case DELETE -> new DeleteRequest(path, change.number());
                     case DATA -> new SetDataRequest(path, wanted(path).data(), change.number());
                     case ACL -> new SetACLRequest(path, wanted(path).acl(), change.number());
-                    case SEQUENCE, CREATE, CREATE_EMPTY -> new MultiOperationRecord(operations(change));
+                    default -> new MultiOperationRecord(operations(change));
                 });
     }
 
@@ -96,11 +96,24 @@ record PathRequests(ReplayedTree backup, int limit) {
 
     /** A znode gets its counter in the transaction that creates it, so that no client can take a number in between. */
     List<Op> operations(PathChange change) {
+        if (!change.parts().isEmpty()) {
+            return change.parts().stream()
+                    .flatMap(part -> operations(part).stream())
+                    .toList();
+        }
+        if (change.kind() == Kind.DELETE) {
+            return List.of(Op.delete(change.path(), change.number()));
+        }
         List<Op> operations = new ArrayList<>();
         if (change.kind() != Kind.SEQUENCE) {
             ReplayedTree.Znode znode = wanted(change.path());
             byte[] data = change.kind() == Kind.CREATE ? znode.data() : new byte[0];
-            operations.add(Op.create(change.path(), data, znode.acl(), znode.mode(), znode.ttl()));
+            operations.add(Op.create(
+                    change.path(),
+                    data,
+                    znode.acl(),
+                    znode.kind().mode(),
+                    znode.kind().ttl()));
         }
         if (change.number() > 0) {
             operations.addAll(advance(change));

@@ -16,21 +16,43 @@ import io.arkeeper.member.backup.history.LastDeletion;
 import io.arkeeper.member.backup.history.ReadProgress;
 import io.arkeeper.member.client.SuperuserShell;
 import io.arkeeper.member.database.SequenceNumbers;
+import io.arkeeper.member.database.ZnodeKind;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
-/** {@code restore --path}: shows the differences, asks, and writes them as the superuser. */
+/** {@code restore --path}: shows the differences, asks, writes them as the superuser, and compares again. */
 record PathTask(Archive archive, Dialogue dialogue) {
 
     private static final int SHOWN = 50;
     private static final int PER_LINE = 1000;
+
+    private record Planner(String path, PathRequests requests, ZooKeeper live, LiveKinds kinds, boolean sameHistory) {
+
+        PathComparison compare() throws KeeperException, InterruptedException {
+            return PathComparison.of(requests.backup(), live, path, sameHistory);
+        }
+
+        PathPlan plan(PathComparison comparison, SequenceNumbers later) throws KeeperException, InterruptedException {
+            Map<String, ZnodeKind> now;
+            try {
+                now = kinds.of(comparison.recreated().keySet());
+            } catch (IOException e) {
+                throw KeeperException.create(Code.CONNECTIONLOSS, "the kinds of znodes: " + e.getMessage());
+            }
+            PathPlan znodes = new PathKinds(requests, comparison, now).addTo(comparison.plan(later::firstUnused));
+            return requests.withinLimit(new PathQuotas(requests.backup(), live).addTo(znodes, path));
+        }
+    }
 
     Map<String, Object> run(ProgramRequest request) throws IOException, InterruptedException {
         String path = request.required("path");
@@ -48,15 +70,18 @@ record PathTask(Archive archive, Dialogue dialogue) {
                 request.required("control"))) {
             PathRequests requests = new PathRequests(replay.tree(), Integer.parseInt(request.required("requestBytes")));
             PathCounters counters = new PathCounters(request, archive, replay, dialogue);
-            PathComparison comparison = PathComparison.of(replay.tree(), live, path, counters.isSameHistory());
+            Planner planner = new Planner(
+                    path, requests, live, new LiveKinds(request.required("control")), counters.isSameHistory());
+            PathComparison comparison = planner.compare();
             SequenceNumbers later = counters.later(comparison.withNewCounters(), unsaved.loss());
-            PathPlan plan = requests.withinLimit(comparison.plan(later::firstUnused));
+            PathPlan plan = planner.plan(comparison, later);
             boolean dryRun = request.isTrue("dryRun");
             int most = dryRun ? Integer.MAX_VALUE : SHOWN;
             show(request, plan.changes(), PathChange::difference, most);
             show(request, plan.remarks(), Function.identity(), most);
             show(request, plan.obstacles(), Function.identity(), most);
-            unsaved.requireAccepted(plan.replaced(), live);
+            new SaslUsers(replay.tree(), request, dialogue).check(plan);
+            unsaved.requireAccepted(plan, live);
             boolean writes = !dryRun && !plan.changes().isEmpty();
             if (writes) {
                 confirm("%s gets its state of %s%s."
@@ -65,6 +90,7 @@ record PathTask(Archive archive, Dialogue dialogue) {
                                 replay.reached(),
                                 plan.obstacles().isEmpty() ? "" : ", except for what cannot be restored"));
                 write(request, new PathWriter(requests, live), plan.changes());
+                prove(request, planner, later, plan);
             }
             requireNoObstacle(plan, writes);
             return Map.of("changes", plan.changes().size());
@@ -129,6 +155,46 @@ record PathTask(Archive archive, Dialogue dialogue) {
         }
     }
 
+    /** Compares again. Clients may add znodes meanwhile, and ZooKeeper may delete containers and TTL nodes. */
+    private void prove(ProgramRequest request, Planner planner, SequenceNumbers later, PathPlan written)
+            throws IOException, InterruptedException {
+        PathPlan left;
+        try {
+            left = planner.plan(planner.compare(), later);
+        } catch (KeeperException e) {
+            throw new IOException(
+                    "the changes were made, but the result cannot be read (%s); run the command again"
+                            .formatted(e.getMessage()),
+                    e);
+        }
+        List<PathDifference> added = new ArrayList<>();
+        List<PathDifference> differing = new ArrayList<>();
+        for (PathChange change : left.changes()) {
+            String path = change.path();
+            if (change.kind() == PathChange.Kind.DELETE) {
+                added.add(new PathDifference(
+                        PathDifference.Kind.KEPT,
+                        path,
+                        path + " is not in the backup, but stays because a client has used it meanwhile"));
+            } else if (change.kind() != PathChange.Kind.CREATE
+                    || !planner.requests().wanted(path).kind().expires()) {
+                differing.add(new PathDifference(PathDifference.Kind.FAILED, path, "still to do: " + change));
+            }
+        }
+        Set<String> named =
+                written.obstacles().stream().map(PathDifference::path).collect(Collectors.toSet());
+        left.obstacles().stream()
+                .filter(obstacle -> !named.contains(obstacle.path()))
+                .forEach(differing::add);
+        show(request, added, Function.identity(), SHOWN);
+        show(request, differing, Function.identity(), SHOWN);
+        if (!differing.isEmpty()) {
+            throw new IOException(
+                    "the changes were made, but %s differs from the backup, as listed above; stop the clients that change it, and run the command again"
+                            .formatted(planner.path()));
+        }
+    }
+
     private static String cause(Collection<Code> codes) {
         if (codes.contains(Code.CONNECTIONLOSS) || codes.contains(Code.SESSIONEXPIRED)) {
             return "the connection to the member was lost, so some of them may have been made";
@@ -136,6 +202,9 @@ record PathTask(Archive archive, Dialogue dialogue) {
         if (codes.contains(PathWriter.COUNTER_BEHIND)) {
             return "the leader's version cannot advance a sequence counter so far, and numbers are issued again until then:"
                     + " finish the upgrade";
+        }
+        if (codes.contains(Code.INVALIDACL)) {
+            return "an ACL has a scheme that this ensemble lacks: set auth.users or auth.kerberos for sasl, and tls for x509";
         }
         return codes.contains(Code.QUOTAEXCEEDED)
                 ? "a quota is used up: raise it"

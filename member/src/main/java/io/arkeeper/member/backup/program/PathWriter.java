@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup.program;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,6 +45,10 @@ final class PathWriter {
                 refused.put(change, Code.NODEEXISTS);
                 continue;
             }
+            if (change.kind() == PathChange.Kind.RECREATE) {
+                recreate(change);
+                continue;
+            }
             send(change);
             if (change.kind() == PathChange.Kind.CREATE_EMPTY) {
                 awaitAnswers(); // a znode that a client has created meanwhile has version 0 too
@@ -54,18 +59,42 @@ final class PathWriter {
         }
         awaitAnswers();
         for (PathChange change : changes) {
-            if (change.kind().setsCounter() && change.number() > 0 && !refused.containsKey(change)) {
-                checkCounter(change);
+            for (PathChange step : refused.containsKey(change) ? List.<PathChange>of() : change.steps()) {
+                if (step.kind().setsCounter() && step.number() > 0) {
+                    checkCounter(step);
+                }
             }
         }
         return refused;
+    }
+
+    /** ZooKeeper may have deleted an empty container since the comparison, and clients may have taken numbers. */
+    private void recreate(PathChange change) throws InterruptedException {
+        awaitAnswers();
+        try {
+            List<Op> operations = new ArrayList<>();
+            for (PathChange part : change.parts()) {
+                Stat stat = live.exists(part.path(), false);
+                boolean creates = part.kind() == PathChange.Kind.CREATE;
+                if (creates && stat != null && PathComparison.counter(stat) > part.number()) {
+                    throw new KeeperException.BadVersionException(part.path());
+                }
+                if (creates || stat != null) {
+                    operations.addAll(requests.operations(part));
+                }
+            }
+            live.multi(operations);
+        } catch (KeeperException e) {
+            refused.put(change, e.code());
+        }
     }
 
     private void send(PathChange change) throws InterruptedException {
         int places = requests.bytes(change) > LARGE_BYTES ? IN_FLIGHT : 1;
         free.acquire(places);
         IntConsumer done = code -> {
-            if (code != Code.OK.intValue()) {
+            boolean isGone = change.kind() == PathChange.Kind.DELETE && code == Code.NONODE.intValue();
+            if (code != Code.OK.intValue() && !isGone) {
                 refused.put(change, Code.get(code));
             }
             free.release(places);
@@ -78,8 +107,7 @@ final class PathWriter {
                 live.setData(path, requests.wanted(path).data(), version, (code, _, _, _) -> done.accept(code), null);
             case ACL ->
                 live.setACL(path, requests.wanted(path).acl(), version, (code, _, _, _) -> done.accept(code), null);
-            case SEQUENCE, CREATE, CREATE_EMPTY ->
-                live.multi(requests.operations(change), (code, _, _, _) -> done.accept(code), null);
+            default -> live.multi(requests.operations(change), (code, _, _, _) -> done.accept(code), null);
         }
     }
 

@@ -78,8 +78,8 @@ final class Format1Test {
         assertThat(solr.data()).asString(UTF_8).isEqualTo("配置");
         assertThat(solr.acl()).isEqualTo(ZooDefs.Ids.READ_ACL_UNSAFE);
         assertThat(solr.children()).containsExactlyInAnyOrder("container", "ttl", "q0000000002");
-        assertThat(tree.znode("/solr/container").orElseThrow().mode()).isEqualTo(CreateMode.CONTAINER);
-        assertThat(tree.znode("/solr/ttl").orElseThrow().ttl()).isEqualTo(900_000);
+        assertThat(tree.znode("/solr/container").orElseThrow().kind().mode()).isEqualTo(CreateMode.CONTAINER);
+        assertThat(tree.znode("/solr/ttl").orElseThrow().kind().ttl()).isEqualTo(900_000);
         assertThat(verify(KEY)).startsWith("RESULT");
     }
 

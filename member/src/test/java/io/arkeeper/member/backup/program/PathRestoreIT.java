@@ -25,11 +25,13 @@ import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.backup.archive.TimelineFiles;
 import io.arkeeper.member.backup.store.FolderStore;
 import io.arkeeper.member.client.SuperuserShell;
+import io.arkeeper.member.config.AuthSettings;
 import io.arkeeper.member.database.ByteSink;
 import io.arkeeper.member.database.ReplayedTree;
 import io.arkeeper.member.database.SequenceNumbers;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.MountedSecret;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -58,7 +60,10 @@ import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.cli.DelQuotaCommand;
 import org.apache.zookeeper.cli.SetQuotaCommand;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,6 +77,7 @@ final class PathRestoreIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long SEED = Long.getLong("seed", 1);
     private static final int LIMIT = 1_048_575;
+    private static final String MAX_BUFFER = "jute.maxbuffer";
 
     @TempDir
     private static Path root;
@@ -79,22 +85,33 @@ final class PathRestoreIT {
     private TestMember member;
     private Archiver archiver;
     private ZooKeeper client;
+    private Optional<String> maxBuffer;
 
     @BeforeAll
     void start() throws Exception {
         TestNames.lead("127.0.77.1");
-        member = TestMember.start(TestMember.withBackup(TestMember.settings(root, 0, 1), root.resolve("target")));
+        Path users = new MountedSecret(root.resolve("users"))
+                .put(Map.of("app", "correct horse 1"))
+                .directory();
+        member = TestMember.start(TestMember.withBackup(
+                TestMember.withAuth(
+                        TestMember.settings(root, 0, 1),
+                        new AuthSettings(Optional.of(users), Optional.empty(), false, Optional.empty())),
+                root.resolve("target")));
         member.awaitReady(TIMEOUT);
         archiver = member.member().archiver().orElseThrow();
         await().atMost(TIMEOUT).until(() -> snapshotAt().isPresent());
         client = new ZooKeeper(member.clients(), 10_000, _ -> {});
         create("/mark");
+        maxBuffer = Optional.ofNullable(System.setProperty(MAX_BUFFER, "2000000")); // the program's main raises it too
     }
 
     @AfterAll
     void stop() throws InterruptedException {
         client.close();
         member.close();
+        maxBuffer.ifPresentOrElse(
+                value -> System.setProperty(MAX_BUFFER, value), () -> System.clearProperty(MAX_BUFFER));
     }
 
     private Optional<Instant> snapshotAt() {
@@ -412,19 +429,10 @@ final class PathRestoreIT {
     void withAnOldCopy_theEnsemblesOwnBackupCountsToo_andWithoutOneItWarns() throws Exception {
         create("/old");
         long moment = mark();
-        try (Stream<Path> files = Files.walk(root.resolve("target"))) {
-            for (Path file : files.filter(each -> !each.toString().endsWith(".unfinished"))
-                    .toList()) {
-                Files.copy(
-                        file, root.resolve("old").resolve(root.resolve("target").relativize(file)));
-            }
-        }
+        String copy = copyOfBackup("old");
         issue("/old", 6);
         client.delete("/old", -1);
-        String copy = "file://" + root.resolve("old");
-        String ensemble = archive("old").timelines().getLast().ensemble().value();
-        Map<String, Object> present =
-                new PresentData(ensemble, mark(), Optional.empty(), -1, Optional.empty(), Duration.ZERO).toMap();
+        Map<String, Object> present = present();
 
         assertThat(restore(
                         "/old",
@@ -471,11 +479,232 @@ final class PathRestoreIT {
         Archive archive = archive("target");
         ReplayedTree now = Replay.to(new Moment.Latest(), archive, archive.catalog(), _ -> {})
                 .tree();
-        assertThat(now.znode("/kinds/7").orElseThrow().mode()).isEqualTo(CreateMode.CONTAINER);
+        assertThat(now.znode("/kinds/7").orElseThrow().kind().mode()).isEqualTo(CreateMode.CONTAINER);
         assertThat(now.znode("/kinds/7").orElseThrow().children()).containsExactlyInAnyOrder("ttl", "q0000000002");
-        assertThat(now.znode("/kinds/7/ttl").orElseThrow().ttl()).isEqualTo(86_400_000);
+        assertThat(now.znode("/kinds/7/ttl").orElseThrow().kind().ttl()).isEqualTo(86_400_000);
         assertThat(new StatsTrack(client.getData(Quotas.statPath("/kinds"), false, null)).getCount())
                 .isEqualTo(quota.getCountHardLimit());
+    }
+
+    /** By a replay of the backup, because clients cannot see kinds. */
+    private List<String> kinds(String... paths) throws Exception {
+        mark();
+        Archive archive = archive("target");
+        ReplayedTree now = Replay.to(new Moment.Latest(), archive, archive.catalog(), _ -> {})
+                .tree();
+        return Stream.of(paths)
+                .map(path -> now.znode(path).orElseThrow())
+                .map(znode -> znode.kind().mode() + " " + znode.kind().ttl())
+                .toList();
+    }
+
+    private static Op withTtl(String path, long millis) {
+        return Op.create(path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_WITH_TTL, millis);
+    }
+
+    @Test
+    void znodesThatWereCreatedAgainAsAnotherKind_getTheirKindAndTimeBack() throws Exception {
+        create("/ty", "/ty/dir", "/ty/dir/both", "/ty/dir/old");
+        client.setData("/ty/dir/both", new byte[] {1}, -1);
+        client.multi(List.of(creation("/ty/container", CreateMode.CONTAINER), withTtl("/ty/ttl", 86_400_000)));
+        long moment = mark();
+        Map<String, SeenZnode> wanted = SeenZnode.below("/ty", client);
+        ZKUtil.deleteRecursive(client, "/ty");
+        create("/ty", "/ty/container");
+        client.multi(List.of(
+                creation("/ty/dir", CreateMode.CONTAINER),
+                withTtl("/ty/dir/both", 600_000),
+                withTtl("/ty/ttl", 600_000)));
+        create("/ty/dir/new");
+        int issued = issue("/ty/dir", 3);
+
+        String lines = restore("/ty", moment);
+
+        assertThat(kinds("/ty/dir", "/ty/dir/both", "/ty/container", "/ty/ttl"))
+                .containsExactly("PERSISTENT -1", "PERSISTENT -1", "CONTAINER -1", "PERSISTENT_WITH_TTL 86400000");
+        assertThat(lines)
+                .contains(
+                        "recreate /ty/dir as a persistent znode instead of a container, and 1 more below it", "RESULT");
+        assertThat(SeenZnode.below("/ty", client))
+                .containsOnlyKeys(wanted.keySet())
+                .allSatisfy((path, znode) ->
+                        assertThat(znode.content()).isEqualTo(wanted.get(path).content()));
+        assertThat(issue("/ty/dir", 1)).isGreaterThan(issued);
+        assertThat(restore("/ty", moment)).contains("RESULT {\"changes\":0}");
+    }
+
+    @Test
+    void aKindThatCannotBeRestored_isNamed_andNothingBelowItIsDeleted() throws Exception {
+        create("/held", "/held/lock", "/held/wide", "/held/wide/a", "/held/wide/b");
+        client.setData("/held/wide/a", new byte[40_000], -1);
+        client.setData("/held/wide/b", new byte[40_000], -1);
+        long moment = mark();
+        ZKUtil.deleteRecursive(client, "/held");
+        client.multi(List.of(
+                creation("/held", CreateMode.PERSISTENT),
+                creation("/held/lock", CreateMode.CONTAINER),
+                creation("/held/lock/owner", CreateMode.EPHEMERAL),
+                creation("/held/wide", CreateMode.CONTAINER)));
+        create("/held/wide/a", "/held/wide/b");
+
+        assertThat(restore("/held", moment, Map.of("requestBytes", 65_536), () -> ""))
+                .contains(
+                        "cannot make /held/lock a persistent znode again: it is a container now, and has the ephemeral node /held/lock/owner",
+                        "cannot make /held/wide a persistent znode again: it is a container now, and too large",
+                        "The rest is restored")
+                .doesNotContain("RESULT");
+        assertThat(client.exists("/held/lock/owner", false)).isNotNull();
+        assertThat(client.exists("/held/wide/b", false).getDataLength()).isEqualTo(40_000);
+
+        assertThat(restore("/held", moment, Map.of(), () -> issue("/held/wide", 1)))
+                .as("a number was issued before the answer")
+                .contains("cannot recreate /held/wide", "FAILED");
+        client.delete("/held/lock/owner", -1);
+        assertThat(restore("/held", moment)).contains("RESULT");
+        assertThat(kinds("/held/lock", "/held/wide")).containsOnly("PERSISTENT -1");
+    }
+
+    private void setQuota(String path, int count) throws Exception {
+        StatsTrack quota = new StatsTrack();
+        quota.setCountHardLimit(count);
+        SetQuotaCommand.createQuota(client, path, quota);
+    }
+
+    /** With their folders, limits and usage. */
+    private Map<String, String> quotas(String path) throws Exception {
+        Map<String, String> znodes = new TreeMap<>();
+        if (client.exists(Quotas.quotaPath(path), false) != null) {
+            for (String each : ZKUtil.listSubTreeBFS(client, Quotas.quotaPath(path))) {
+                byte[] data = client.getData(each, false, null);
+                znodes.put(each, data == null ? "" : new String(data, UTF_8));
+            }
+        }
+        return znodes;
+    }
+
+    @Test
+    void quotasThatWereDeletedChangedOrAdded_areAsInTheBackup_withTheirUsage() throws Exception {
+        create("/q", "/q/a", "/q/a/gone", "/q/a/gone/x", "/q/changed", "/q/b", "/q/b/added", "/outside");
+        client.setData("/q/a/gone/x", new byte[7], -1);
+        setQuota("/q/a/gone", 4);
+        setQuota("/q/changed", 5);
+        long moment = mark();
+        Map<String, String> wanted = quotas("/q");
+        DelQuotaCommand.delQuota(client, "/q/a/gone", null);
+        ZKUtil.deleteRecursive(client, "/q/a");
+        setQuota("/q/changed", 50);
+        create("/q/changed/x");
+        setQuota("/q/b/added", 6);
+        setQuota("/outside", 7);
+
+        String lines = restore("/q", moment);
+
+        assertThat(quotas("/q")).isEqualTo(wanted).containsValue("count=2,bytes=7");
+        assertThat(lines).contains("set the quota of /q/a/gone (", "delete the quota of /q/b/added (", "RESULT");
+        assertThat(quotas("/outside")).hasSize(3);
+        assertThat(restore("/q", moment)).contains("RESULT {\"changes\":0}");
+        client.delete("/q/a/gone/x", -1);
+        assertThat(quotas("/q/a/gone")).containsValue("count=1,bytes=0");
+    }
+
+    @Test
+    void aQuotaAboveThePath_comesBackWithItsZnode_andIsOtherwiseNamed() throws Exception {
+        create("/above", "/above/app", "/nested", "/nested/app");
+        setQuota("/above", 4);
+        setQuota("/nested/app", 4);
+        long moment = mark();
+        Map<String, String> wanted = quotas("/above");
+        DelQuotaCommand.delQuota(client, "/above", null);
+        ZKUtil.deleteRecursive(client, "/above");
+        DelQuotaCommand.delQuota(client, "/nested/app", null);
+        setQuota("/nested", 9);
+        Map<String, String> outer = quotas("/nested");
+
+        assertThat(restore("/above/app", moment)).contains("RESULT");
+        assertThat(quotas("/above")).isEqualTo(wanted);
+        assertThat(restore("/nested/app", moment))
+                .contains(
+                        "cannot restore the quota of /nested: it also limits znodes outside /nested/app",
+                        "cannot restore the quota of /nested/app: quotas cannot be nested",
+                        "FAILED");
+        assertThat(quotas("/nested")).isEqualTo(outer);
+        assertThat(restore("/nested", moment)).contains("RESULT");
+        assertThat(quotas("/nested")).hasSize(4).containsKey(Quotas.limitPath("/nested/app"));
+    }
+
+    @Test
+    void whatAClientChangesElsewhereBeforeTheAnswer_isFoundAfterwards() throws Exception {
+        create("/proof", "/proof/deleted", "/proof/later");
+        long moment = mark();
+        client.delete("/proof/deleted", -1);
+
+        assertThat(restore("/proof", moment, Map.of(), () -> {
+                    client.delete("/proof/later", -1);
+                    return "";
+                }))
+                .contains("still to do: create /proof/later", "FAILED");
+        assertThat(restore("/proof", moment, Map.of(), () -> {
+                    create("/proof/new");
+                    return "";
+                }))
+                .contains("/proof/new is not in the backup, but stays", "RESULT");
+    }
+
+    private String copyOfBackup(String name) throws IOException {
+        try (Stream<Path> files = Files.walk(root.resolve("target"))) {
+            for (Path file : files.filter(each -> !each.toString().endsWith(".unfinished"))
+                    .toList()) {
+                Files.copy(
+                        file, root.resolve(name).resolve(root.resolve("target").relativize(file)));
+            }
+        }
+        return "file://" + root.resolve(name);
+    }
+
+    private Map<String, Object> present() throws Exception {
+        String ensemble = archive("target").timelines().getLast().ensemble().value();
+        return new PresentData(ensemble, mark(), Optional.empty(), -1, Optional.empty(), Duration.ZERO).toMap();
+    }
+
+    @Test
+    void anAclOrQuotaThatIsInNoBackup_isALoss() throws Exception {
+        create("/loss", "/loss/saved", "/loss/acl", "/loss/quota");
+        long moment = mark();
+        create("/loss/deleted");
+        client.setACL("/loss/saved", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+        mark();
+        String copy = copyOfBackup("behind");
+        client.setACL("/loss/acl", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+        client.setACL("/loss/deleted", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+        setQuota("/loss/quota", 3);
+        Map<String, Object> behind = new TreeMap<>(Map.of("from", copy, "present", present(), "settings", Map.of()));
+
+        assertThat(restore("/loss/acl", moment, behind, () -> ""))
+                .containsPattern("REFUSED .* the only copy of /loss/acl would");
+        assertThat(restore("/loss/quota", moment, behind, () -> ""))
+                .containsPattern("REFUSED .*/loss/quota/zookeeper_limits");
+        assertThat(restore("/loss/saved", moment, behind, () -> "")).contains("RESULT");
+        assertThat(client.getACL("/loss/acl", null)).isEqualTo(ZooDefs.Ids.READ_ACL_UNSAFE);
+        DelQuotaCommand.delQuota(client, "/loss/quota", null);
+        behind.put("acceptLoss", true);
+        assertThat(restore("/loss", moment, behind, () -> ""))
+                .containsPattern("LOST: .* the only copy of /loss/deleted, /loss/acl would")
+                .contains("RESULT");
+    }
+
+    @Test
+    void usersOfAclsThatTheEnsembleLacks_areNamedBeforeTheQuestion() throws Exception {
+        create("/users");
+        List<ACL> acl = new ArrayList<>(ZooDefs.Ids.OPEN_ACL_UNSAFE);
+        Stream.of("solr", "app", "kafka").forEach(user -> acl.add(new ACL(ZooDefs.Perms.ALL, new Id("sasl", user))));
+        client.create("/users/a", null, acl, CreateMode.PERSISTENT);
+        long moment = mark();
+        client.delete("/users/a", -1);
+        String warning = "Warning: the restored ACLs name users that this ensemble lacks: sasl:kafka, sasl:solr.";
+
+        assertThat(restore("/users", moment)).containsSubsequence(warning, "CONFIRM", "RESULT");
+        assertThat(restore("/", moment, Map.of("task", "prepare", "epoch", 1), () -> ""))
+                .contains(warning, "RESULT");
     }
 
     @Test

@@ -1,0 +1,51 @@
+package io.arkeeper.member.backup.program;
+
+import io.arkeeper.member.database.ReplayedTree;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.apache.zookeeper.data.ACL;
+
+/** Warns of the users that restored ACLs name, and that cannot log in to this ensemble. */
+record SaslUsers(ReplayedTree backup, ProgramRequest request, Dialogue dialogue) {
+
+    private static final String KNOWN = "saslUsers";
+
+    void checkAll() {
+        SortedSet<String> named = new TreeSet<>();
+        for (Deque<String> open = new ArrayDeque<>(List.of("/")); !open.isEmpty(); ) {
+            String path = open.pop();
+            ReplayedTree.Znode znode = backup.znode(path).orElseThrow();
+            addUsers(znode, named);
+            znode.children().forEach(name -> open.push(PathComparison.child(path, name)));
+        }
+        warn(named);
+    }
+
+    void check(PathPlan plan) {
+        SortedSet<String> named = new TreeSet<>();
+        plan.steps()
+                .filter(step -> step.kind().setsAcl())
+                .forEach(step -> addUsers(backup.znode(step.path()).orElseThrow(), named));
+        warn(named);
+    }
+
+    private static void addUsers(ReplayedTree.Znode znode, SortedSet<String> named) {
+        for (ACL entry : znode.acl()) {
+            if (entry.getId().getScheme().equals("sasl")) {
+                named.add(entry.getId().getId());
+            }
+        }
+    }
+
+    private void warn(SortedSet<String> named) {
+        request.texts(KNOWN).forEach(named::remove);
+        if (request.fields().containsKey(KNOWN) && !named.isEmpty()) {
+            dialogue.say(
+                    "Warning: the restored ACLs name users that this ensemble lacks: sasl:%s. Their clients get NoAuth until you add them to the Secret of auth.users.existingSecret, or set auth.kerberos."
+                            .formatted(String.join(", sasl:", named)));
+        }
+    }
+}

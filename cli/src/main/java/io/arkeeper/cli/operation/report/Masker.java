@@ -47,6 +47,10 @@ final class Masker {
                     "(?i)(?:passw(?:or)?d|secret|token|credential|signature|(?:access|api|private|secret).?key)s?+ ?= ?"
                             + VALUE),
             Pattern.compile("(?i)(?:passw(?:or)?d\"?|(?:secret|token)\"): ?" + VALUE),
+            Pattern.compile("[\\[ ]auth:([^:\\n][^\\n]*):(?:[0-9]++]|[cdrwa]++\\b)"), // auth:USER:PASSWORD in an ACL
+            // a client that confuses the arguments of its login
+            Pattern.compile("(?:No authentication provider for scheme: |No password found for user: )([^\\n]++)"),
+            Pattern.compile("User '([^\\n]*)' not found in list"),
             Pattern.compile("(?<![\\w-])-D[\\w.-]++=" + VALUE),
             Pattern.compile("(?:Invalid value|Unsupported value|For input string): ([^\\n]++)"));
 
@@ -120,6 +124,7 @@ final class Masker {
     String mask(String text) {
         BitSet hidden = new BitSet();
         markParts(text, hidden);
+        ClientTexts.mark(text, hidden);
         words.forEach(word -> markWord(word, text, hidden));
         for (Pattern credential : CREDENTIALS) {
             for (Matcher found = credential.matcher(text); found.find(); ) {

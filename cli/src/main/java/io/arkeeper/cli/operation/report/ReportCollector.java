@@ -11,6 +11,7 @@ import io.arkeeper.cli.ensemble.doctor.FindingCode;
 import io.arkeeper.cli.operation.report.ReportResult.Missing;
 import io.arkeeper.cli.operation.top.Top;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.MemberReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class ReportCollector {
     private final Map<String, Runnable> additions = new LinkedHashMap<>();
     private final Map<String, Object> versions = new LinkedHashMap<>();
     private final List<String> keptLogs = new ArrayList<>();
+    private boolean showsUsers = true; // before 0.3.0, a member takes a digest login without a colon for a name
 
     /** @param secrets the names of those whose entries were masked */
     record Collected(String sentence, List<String> secrets, ReportContents contents) {}
@@ -76,7 +78,8 @@ final class ReportCollector {
         objects.forEach((kind, asked) -> addFiltered("objects/" + kind + ".yaml", asked, fields::objects));
         requests.await("logs", logs).ifPresent(all -> all.forEach(this::addLog));
         requests.await("members", members).ifPresent(all -> all.forEach(this::addMember));
-        top.forEach((name, asked) -> add(name, asked, counts -> contents.json(name, counts)));
+        top.forEach((name, asked) ->
+                add(name, asked, counts -> contents.json(name, ClientTexts.maskTop(name, counts, showsUsers))));
 
         List<String> searched = maskSecrets(secrets);
         fields.addMaskedTo(masker);
@@ -160,7 +163,9 @@ final class ReportCollector {
     private void addMember(MemberRequests member) {
         String folder = "members/" + member.pod();
         String name = folder + "/state.json";
-        requests.await(name, member.report()).ifPresent(report -> {
+        Optional<MemberReport> answer = requests.await(name, member.report());
+        showsUsers &= answer.filter(MemberReport::isBefore030).isEmpty();
+        answer.ifPresent(report -> {
             versions.put(
                     member.pod(),
                     "Arkeeper %s, ZooKeeper %s"

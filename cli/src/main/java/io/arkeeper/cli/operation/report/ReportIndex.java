@@ -37,7 +37,8 @@ final class ReportIndex {
 
                 WHAT IT REVEALS
                 Names and addresses of pods, nodes, clients, registries and the backup's target; names of users, Secrets
-                and environment variables; paths of znodes and files; IDs of sessions, but not their passwords.
+                and environment variables; plain names of znodes; paths of files; IDs of sessions, but not their passwords.
+                A secret that is by itself a plain name, as in /app/hunter2, is shown.
 
                 WHAT WAS LEFT OUT
                 - The data of znodes, Secrets, Helm's record except its values, and the logs of other containers.
@@ -46,6 +47,8 @@ final class ReportIndex {
                 WHAT WAS REPLACED BY %s
                 - In values and objects: every field that is not known to be harmless. These include annotations,
                   environment variables, arguments, `merge`, and the values of other charts.
+                - In paths of znodes: the first name that is not plain, and all after it. A plain name has only words
+                  and numbers, joined by . _ or -, and no word such as "password" or "token".
                 - In events: the message, unless its reason is a known one.
                 - In logs: dumps of requests and transactions, and long hexadecimal numbers.
                 - In findings: the values of manual edits, and what Helm or a left-out line of a log quotes.

@@ -74,6 +74,11 @@ final class ReportIT {
                 addauth digest me:PLANTED-login
                 setAcl /a digest:me:PLANTEDxm6YcTAhz05Hph5gvu9O=:r
                 get /a
+                addauth digest PLANTED-no-colon
+                create /dubbo%3A%2F%2Fh%3A20880%2FS%3Ftoken%3DPLANTED
+                create /ds
+                create -e /ds/scott:PLANTED@db
+                get /ds/scott:PLANTED@db
                 """, "zk", "reported");
         assertThat(typed.out()).contains("PLANTED-second");
         InstanceDirectory directory = new StateHome(state).of("reported");
@@ -91,15 +96,16 @@ final class ReportIT {
             assertThat(planted.stream().flatMap(text -> report.linesWith(text).stream()))
                     .isEmpty();
             assertThat(report.file("logs/" + POD + ".log"))
-                    .contains("setAcl /a to [digest:me:[masked]")
+                    .contains("setAcl /a to [digest:me:[masked]", "create /ds/[masked]")
                     .doesNotContain(" DEBUG [");
             assertThat(report.file("values.yaml")).contains("logLevel: DEBUG");
         }
         assertThat(running.file("index.txt")).contains("Nothing is missing.");
         assertThat(running.file("members/" + POD + "/metrics.txt"))
-                .contains("znode_count")
-                .doesNotContain("[masked]");
-        assertThat(running.file("top/last-hour.json")).contains("\"/a\"");
+                .contains("znode_count", "_per_namespace_sum{key=\"[masked]\"");
+        assertThat(running.file("members/" + POD + "/metrics.txt").lines())
+                .noneMatch(line -> line.contains("[masked]") && !line.contains("_per_namespace"));
+        assertThat(running.file("top/last-hour.json")).contains("\"/a\"", "\"/ds/[masked]\"", "\"me\"");
         assertThat(running.file("members/" + POD + "/threads.txt")).contains("QuorumPeer");
         assertThat(stopped.file("index.txt")).contains("- members: reported is not running");
     }

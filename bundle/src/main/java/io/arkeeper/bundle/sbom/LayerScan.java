@@ -35,11 +35,13 @@ final class LayerScan {
     private static final Pattern DEBIAN_RELEASE = Pattern.compile("(?m)^VERSION_ID=\"?([0-9]+)\"?$");
     private static final Pattern SOURCE = Pattern.compile("(\\S+)(?: \\((\\S+)\\))?");
     private static final Pattern COPYRIGHT = Pattern.compile("(?:.*/)?usr/share/doc/([^/]+)/copyright");
+    private static final Pattern DOCUMENTS = Pattern.compile("(?:.*/)?usr/share/doc/([^/]+)");
     private static final Pattern JAR = Pattern.compile("(?:.*/)?([^/]+[.]jar)");
     private static final Pattern JAVA = Pattern.compile("(?:.*/)?java/release");
     private static final Pattern JAVAS_OWN = Pattern.compile("(?:.*/)?java/lib/[^/]+[.]jar");
     private static final Pattern HELM = Pattern.compile("(?:.*/)?native/(helm-[^/]+[.]so)");
     private static final String HELM_MODULE = "helm.sh/helm/";
+    private static final String JAVA_LICENCE = "GPL-2.0-only WITH Classpath-exception-2.0";
     private static final int BUFFER = 1 << 16;
     private static final int SIGNATURE = 4; // bytes that identify the compression
 
@@ -50,6 +52,7 @@ final class LayerScan {
     private final List<Component> found = new ArrayList<>();
     private final List<Stanza> packages = new ArrayList<>();
     private final SortedMap<String, String> copyrights = new TreeMap<>();
+    private final SortedMap<String, String> documentsOf = new TreeMap<>(); // packages that share another one's
     private String release = ""; // of Debian, once a layer has it
 
     /**
@@ -69,7 +72,10 @@ final class LayerScan {
     void scan(InputStream layer) throws IOException {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(uncompressed(layer), UTF_8.name())) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                if (entry.isFile() && !entry.isSymbolicLink() && !entry.isLink()) {
+                Matcher documents = DOCUMENTS.matcher(entry.getName());
+                if (entry.isSymbolicLink() && documents.matches()) {
+                    documentsOf.put(documents.group(1), entry.getLinkName());
+                } else if (entry.isFile() && !entry.isSymbolicLink() && !entry.isLink()) {
                     look(entry.getName(), tar);
                 }
             }
@@ -120,7 +126,7 @@ final class LayerScan {
             }
         } else if (STATUS.matcher(path).matches()) {
             packages.add(Stanza.parse(text(content)));
-        } else if (JAVA.matcher(path).matches()) {
+        } else if (JAVA.matcher(path).matches() && !javaVersion.startsWith("Debian-")) { // that one is a package
             found.add(java());
         } else if (helm.matches()) {
             helm(content);
@@ -139,7 +145,7 @@ final class LayerScan {
                 name.isEmpty() ? "openjdk" : name,
                 version,
                 "pkg:generic/%s@%s".formatted(name.isEmpty() ? "openjdk" : name, encoded(version)),
-                List.of("GPL-2.0-only WITH Classpath-exception-2.0"),
+                List.of(JAVA_LICENCE),
                 Optional.empty());
     }
 
@@ -174,13 +180,13 @@ final class LayerScan {
             String name = stanza.find("Package").orElse("unknown");
             String version = stanza.find("Version").orElse("unknown");
             String architecture = stanza.find("Architecture").orElse("all");
-            String copyright = copyrights.getOrDefault(name, "");
+            String copyright = copyrights.getOrDefault(documentsOf.getOrDefault(name, name), "");
             all.add(component(
                     name,
                     version,
                     "pkg:deb/debian/%s@%s?arch=%s%s%s"
                             .formatted(encoded(name), encoded(version), architecture, distro(), upstream(stanza, name)),
-                    List.copyOf(Copyright.licences(copyright)),
+                    name.startsWith("openjdk-") ? List.of(JAVA_LICENCE) : List.copyOf(Copyright.licences(copyright)),
                     Optional.ofNullable(debs.get("%s %s %s".formatted(name, version, architecture)))));
         }
         return all;

@@ -120,6 +120,31 @@ class SbomTest {
                 .containsExactly("pkg:npm/htm@3.1.1", "pkg:npm/preact@10.5.14", "pkg:npm/uplot@1.6.30");
     }
 
+    @Test
+    void debiansJavaIsListedOnce_andPackagesWithoutACopyrightFileHaveALicence() throws IOException {
+        ByteArrayOutputStream links = new ByteArrayOutputStream();
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(links)) {
+            TarArchiveEntry link = new TarArchiveEntry("usr/share/doc/libgcc-s1", TarArchiveEntry.LF_SYMLINK);
+            link.setLinkName("gcc-14-base");
+            tar.putArchiveEntry(link);
+            tar.closeArchiveEntry();
+        }
+        LayerScan scan = new LayerScan(JarCatalog.read(), Map.of(), "Debian-25.0.5.1+2-1", "image");
+
+        scan.scan(new ByteArrayInputStream(links.toByteArray()));
+        scan.scan(new ByteArrayInputStream(layer(new TreeMap<>(Map.of(
+                "opt/java/release", new byte[0],
+                "usr/share/doc/gcc-14-base/copyright", "See /usr/share/common-licenses/GPL-3\n".getBytes(UTF_8),
+                "var/lib/dpkg/status.d/gcc", "Package: libgcc-s1\n".getBytes(UTF_8),
+                "var/lib/dpkg/status.d/java", "Package: openjdk-25-jdk-headless\n".getBytes(UTF_8))))));
+
+        assertThat(scan.components())
+                .extracting(component -> component.name() + " " + component.licences())
+                .containsExactly(
+                        "libgcc-s1 [GPL-3.0-only]",
+                        "openjdk-25-jdk-headless [GPL-2.0-only WITH Classpath-exception-2.0]");
+    }
+
     /** The last one is in podman's format: several frames, then one with a table of contents, which readers skip. */
     @Test
     void aLayerIsReadWithEveryCompression() throws IOException {

@@ -15,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.awaitility.core.ConditionFactory;
@@ -86,8 +88,53 @@ final class HistoryST {
             client.setData(path, new byte[1], -1);
             Tree copy = json(history + " --from 'USB stick' --key-file 'the key'");
             assertThat(copy.trees("gaps")).map(gap -> gap.requiredText("kind")).containsExactly("behind");
+            assertThat(shell.run(history + " --at latest --from 'USB stick' --key-file 'the key'"))
+                    .contains("The backup is behind.");
             shell.run("cd /; " + copy.trees("changes").getFirst().requiredText("undo"));
             assertThat(client.getData(path, false, null)).asString(UTF_8).isEqualTo("one\n2");
+        }
+    }
+
+    @Test
+    void theFirstCommandUndoesAScriptsDeletions_afterTheApplicationHasWrittenAgain() throws Exception {
+        shell = new LocalShell(root);
+        shell.up("");
+        shell.run("arkeeper backup now");
+        try (ZooKeeper app = shell.connect()) {
+            for (String path : List.of("/app", "/app/t", "/app/t/a", "/app/t/a/x", "/app/t/b")) {
+                app.create(path, path.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            app.create("/app/t/live", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            for (String path : ZKUtil.listSubTreeBFS(app, "/app/t").reversed()) {
+                try (ZooKeeper script = shell.connect()) {
+                    script.delete(path, -1);
+                }
+                app.setData("/app", path.getBytes(UTF_8), -1);
+            }
+            app.create("/app/t", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            app.setData("/app/t", new byte[2], -1);
+
+            String text = shell.run("arkeeper history /app");
+
+            assertThat(text)
+                    .containsOnlyOnce(" delete ")
+                    .contains(
+                            "127.0.0.1 (5 sessions) deleted /app/t and 4 znodes below it",
+                            "It brings back 3 znodes: /app/t/a, /app/t/a/x, /app/t/b\n",
+                            "of 1 znode: /app/t\n",
+                            "It leaves out 1 ephemeral node, which only clients can create again: /app/t/live\n");
+            String command = text.lines().toList().getLast();
+            assertThat(shell.run("arkeeper history myzk /app/t/b"))
+                    .containsSubsequence(command, "To bring back only /app/t/b", "--path /app/t/b");
+            shell.run(command);
+            app.sync("/app");
+            assertThat(ZKUtil.listSubTreeBFS(app, "/app/t"))
+                    .map(path -> new String(app.getData(path, false, null), UTF_8))
+                    .containsExactlyInAnyOrder("/app/t", "/app/t/a", "/app/t/a/x", "/app/t/b");
+            assertThat(app.getData("/app", false, null))
+                    .as("the last write beside it")
+                    .asString(UTF_8)
+                    .isEqualTo("/app/t");
         }
     }
 

@@ -1,8 +1,9 @@
-// The changes of a znode or a subtree, from the backup; for one of them its difference and the command that undoes it.
+// The changes of a znode or a subtree, from the backup; deletions that belong together are one entry.
+// The open entry has the command that undoes it.
 import { html } from './lib/preact.js';
 import { useAnswer } from './api.js';
 import { Difference } from './content.js';
-import { moment, size } from './format.js';
+import { count, moment, quoted, size, visible } from './format.js';
 import { t, word } from './language.js';
 import { Answer, Choice, Client, Command, Empty, Notice, Path } from './parts.js';
 import { link } from './route.js';
@@ -20,28 +21,117 @@ const Detail = ({ change }) => html`
         <//>
     </div>`;
 
-export function History({ parameters: { path, below, zxid, of, to } }) {
+const MAX_NAMED = 5;
+const EFFECTS = {
+    restored: (znodes) => t('It brings back these znodes ({0}):', znodes),
+    removed: (znodes) => t('It takes back later creations, and deletes these znodes ({0}):', znodes),
+    reverted: (znodes) => t('It takes back later changes of the data, ACL or mode of these znodes ({0}):', znodes),
+    interim: (znodes) => t('It leaves out what was written to these znodes during the deletion; their history shows it ({0}):', znodes),
+    ephemeral: (znodes) => t('It leaves out these ephemeral nodes, which only clients can create again ({0}):', znodes),
+    blocked: (znodes) => t('It leaves out these znodes, until the ephemeral nodes in their place are gone ({0}):', znodes),
+    kept: (znodes) => t('It keeps these later ephemeral nodes and their parents ({0}):', znodes),
+};
+
+function deleted({ path, pathDeleted, znodes }) {
+    if (znodes === 1) return visible(path);
+    return pathDeleted ? t('{0} and the znodes below it ({1})', visible(path), count(znodes - 1)) : t('{0} znodes below {1}', count(znodes), visible(path));
+}
+
+const Effect = ({ effect: { kind, znodes, paths } }) => html`
+    <li>${EFFECTS[kind](count(znodes))}${paths.slice(0, MAX_NAMED).map((path) => html` <${Path} path=${path} tab="history" />`)}${znodes > MAX_NAMED && ' …'}</li>`;
+
+const OtherDeletion = ({ other, timelines }) => html`
+    <li>${moment(other.first.at)} · <bdi>${deleted(other)}</bdi>${' '}
+        <code>${visible(`--path ${quoted(other.path)} --at ${other.undoAt}${timelines > 1 ? ` --timeline ${other.timeline}` : ''}`)}</code></li>`;
+
+function Offer({ incident: { offer: { comparedWith, effects, otherDeletions, otherDeletionCount }, mayBeginEarlier }, history }) {
+    const others = otherDeletions.filter((_, index) => index < MAX_NAMED - 1 || index === otherDeletions.length - 1);
+    return html`
+        <ul id="effects" class="effects">
+            ${effects.map((effect) => html`<${Effect} effect=${effect} />`)}
+            ${!comparedWith ? html`<li>${t('What it brings back and takes back could not be read from the backup.')}</li>`
+                : !effects.some(({ kind }) => kind === 'removed' || kind === 'reverted') && html`<li>${t('It takes back no later change.')}</li>`}
+            ${history.gaps.length > 0 && html`<li>${t('It also takes back the changes there that are not known.')}</li>`}
+            ${mayBeginEarlier && html`<li>${t('It leaves out any deletions before that moment: the log of the backup begins shortly before it.')}</li>`}
+            ${others.length > 0 && html`
+                <li>${t('It leaves out other deletions ({0}). To undo one, run it with these options:', count(otherDeletionCount))}
+                    <ul>${others.map((other) => html`<${OtherDeletion} other=${other} timelines=${history.timelines} />`)}</ul></li>`}
+        </ul>`;
+}
+
+function Incident({ incident, history, isOpen, href }) {
+    const own = incident.changeIndexes.map((index) => history.changes[index]).find(({ path }) => path === history.path);
+    return html`
+        <li class="critical">
+            <div class="summary">
+                <a class="time" href=${href} aria-expanded=${isOpen}>${moment(incident.first.at)}</a>
+                <span class="badge critical">${word('operation', 'delete')}</span>
+                <b class="path"><bdi>${deleted(incident)}</bdi></b>
+                ${incident.authors.map(({ client }) => html`<${Client} of=${client} />`)}
+                <small class="id">${incident.sessions > 1 && `${t('{0} sessions', count(incident.sessions))} · `}${incident.last.zxid}</small>
+            </div>
+            ${isOpen && html`
+                <div class="detail">
+                    <p>${t('This gives {0} its state from just before the deletion. It shows what changes, and asks first.', visible(incident.path))}</p>
+                    <${Command} line=${incident.undo} />
+                    ${incident.offer && html`<${Offer} incident=${incident} history=${history} />`}
+                    ${incident.undoPart && html`<p>${t('This brings back only {0}:', visible(history.path))}</p><${Command} line=${incident.undoPart} />`}
+                    ${own && html`<${Detail} change=${{ ...own, undo: null }} />`}
+                </div>`}
+        </li>`;
+}
+
+const Change = ({ change, showsPath, isOpen, href }) => html`
+    <li class=${LEVELS[change.operation]}>
+        <div class="summary">
+            <a class="time" href=${href} aria-expanded=${isOpen}>${moment(change.at)}</a>
+            <span class="badge ${LEVELS[change.operation] ?? 'accent'}">${word('operation', change.operation)}</span>
+            ${showsPath && html`<${Path} path=${change.path} />`}
+            ${change.cause && html`<span class="muted">${CAUSES[change.cause]}</span>`}
+            <${Client} of=${change.client} />
+            <small class="id">${change.bytes != null && `${size(change.bytes)} · `}${change.zxid}</small>
+        </div>
+        ${isOpen && html`<${Detail} change=${change} />`}
+    </li>`;
+
+/** The incident with the offer first, then the newest first. Each has the zxid and the path that a link names it by. */
+function entriesOf({ changes, incidents = [] }) {
+    const entry = (incident) => ({ incident, zxid: incident.last.zxid, path: incident.path });
+    const others = incidents.filter(({ offer }) => !offer);
+    const joined = new Set(incidents.flatMap(({ changeIndexes }) => changeIndexes));
+    return [
+        ...incidents.filter(({ offer }) => offer).map(entry),
+        ...changes.flatMap((change, index) => (joined.has(index)
+            ? others.filter(({ changeIndexes }) => changeIndexes[0] === index).map(entry)
+            : [{ change, zxid: change.zxid, path: change.path }])),
+        ...others.filter(({ changeIndexes }) => changeIndexes.length === 0).map(entry),
+    ];
+}
+
+function Earlier({ history: { changes, incidents = [], omitted, from }, here }) {
+    if (omitted === 0) return html`<small>${t('The history begins at {0}.', moment(from.at))}</small>`;
+    const cut = incidents.find((incident) => incident.omitted > 0 && incident.changeIndexes.includes(changes.length - 1));
+    return html`
+        <div class="row">
+            <a href=${here({ to: changes.at(-1).zxid })}>${t('Earlier changes')}</a>
+            ${cut && html`<a href=${here({ to: cut.undoAt })}>${t('Changes before the deletion')}</a>`}
+        </div>`;
+}
+
+export function History({ parameters: { path, below = 'true', zxid, of, to } }) {
+    const subtree = below === 'true' ? below : undefined; // by default, because a folder that was emptied has no change of its own
     const here = (more) => link('data', { path, tab: 'history', below, to, ...more });
     return html`
-        <div class="row"><${Choice} chosen=${below} href=${(subtree) => here({ below: subtree })} choices=${[[undefined, t('This znode')], ['true', t('With all below it')]]} /></div>
-        <${Answer} of=${useAnswer('history', { path, below, to })}>${({ changes, omitted, gaps, from }) => html`
-            ${gaps.map((gap) => html`<${Notice} level="warning" text=${`${gap.message}.`} />`)}
-            ${changes.length === 0 && html`<${Empty}>${t('The backup has no change of it.')}<//>`}
-            <ol id="changes" class="changes">${changes.map((change, index) => {
-                const isOpen = zxid ? change.zxid === zxid && change.path === (of ?? path) : index === 0;
-                return html`
-                    <li key=${`${change.zxid} ${index}`} class=${LEVELS[change.operation]}>
-                        <div class="summary">
-                            <a class="time" href=${here({ zxid: isOpen ? 'none' : change.zxid, of: change.path })} aria-expanded=${isOpen}>${moment(change.at)}</a>
-                            <span class="badge ${LEVELS[change.operation] ?? 'accent'}">${word('operation', change.operation)}</span>
-                            ${below && html`<${Path} path=${change.path} />`}
-                            ${change.cause && html`<span class="muted">${CAUSES[change.cause]}</span>`}
-                            <${Client} of=${change.client} />
-                            <small class="id">${change.bytes != null && `${size(change.bytes)} · `}${change.zxid}</small>
-                        </div>
-                        ${isOpen && html`<${Detail} change=${change} />`}
-                    </li>`;
+        <div class="row"><${Choice} chosen=${below} href=${(chosen) => here({ below: chosen })} choices=${[['false', t('This znode')], ['true', t('With all below it')]]} /></div>
+        <${Answer} of=${useAnswer('history', { path, below: subtree, to })}>${(history) => html`
+            ${history.gaps.map((gap) => html`<${Notice} level="warning" text=${`${gap.message}.`} />`)}
+            ${!history.incidents && html`<${Notice} level="warning" text=${t('These members join only the deletions of one session, so a command may bring back only a part: check its list, or upgrade the release.')} />`}
+            ${history.changes.length === 0 && html`<${Empty}>${t('The backup has no change of it.')}<//>`}
+            <ol id="changes" class="changes">${entriesOf(history).map((entry, index) => {
+                const isOpen = zxid ? entry.zxid === zxid && entry.path === (of ?? path) : index === 0;
+                const shared = { key: `${entry.zxid} ${index}`, isOpen, href: here({ zxid: isOpen ? 'none' : entry.zxid, of: entry.path }) };
+                return entry.incident ? html`<${Incident} ...${shared} incident=${entry.incident} history=${history} />`
+                    : html`<${Change} ...${shared} change=${entry.change} showsPath=${subtree} />`;
             })}</ol>
-            ${omitted > 0 ? html`<a href=${here({ to: changes.at(-1).zxid })}>${t('Earlier changes')}</a>`
-                : html`<small>${t('The history begins at {0}.', moment(from.at))}</small>`}`}<//>`;
+            <${Earlier} history=${history} here=${here} />`}<//>`;
 }

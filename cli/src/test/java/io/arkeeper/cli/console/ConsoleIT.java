@@ -181,6 +181,7 @@ final class ConsoleIT {
         browser.type("#go", "/solr/state.json\n");
 
         browser.awaitText("#znode", "does not exist", "delete", "\"shards\": 2");
+        browser.awaitText("#changes", "/solr and the znodes below it (1)", "It brings back these znodes (2)");
         browser.screenshot("history");
         String[] words = (browser.text("#changes .command code").replace("'", "") + " --yes").split(" ");
         assertThat(Run.of(cli, Arrays.copyOfRange(words, 1, words.length)).exitCode())

@@ -34,11 +34,34 @@ public record ZnodeChange(
      * @param session 0 for the leader itself
      * @param seen when the client had its address; for an expired session that is before the change
      */
-    public record Author(long session, Optional<RecordedClient> client, Instant seen) {}
+    public record Author(long session, Optional<RecordedClient> client, Instant seen) {
+        static Author from(Tree fields, Position at) {
+            return new Author(
+                    Long.parseUnsignedLong(fields.requiredText("session").substring(2), 16),
+                    fields.child("client").map(RecordedClient::from),
+                    fields.instant("clientSeenAt").orElse(at.time()));
+        }
+
+        public String sessionText() {
+            return "0x" + Long.toHexString(session);
+        }
+
+        public Map<String, Object> toMap(Position at) {
+            return new FieldWriter()
+                    .put("session", sessionText())
+                    .putIfKnown("client", client.map(RecordedClient::toMap))
+                    .putIfKnown(
+                            "clientSeenAt",
+                            Optional.of(seen)
+                                    .filter(time -> !time.equals(at.time()))
+                                    .map(Instant::toString))
+                    .toMap();
+        }
+    }
 
     /**
      * @param zxid the moment to restore
-     * @param deletedBelow how many znodes below the path the session deleted from that moment on, as {@code deleteall} does
+     * @param deletedBelow how many znodes below the path were deleted with it, as {@code deleteall} does
      */
     public record Undo(long zxid, long deletedBelow) {}
 
@@ -54,17 +77,18 @@ public record ZnodeChange(
                 fields.text("mode"),
                 fields.integer("bytes"),
                 fields.text("acl"),
-                new Author(
-                        Long.parseUnsignedLong(fields.requiredText("session").substring(2), 16),
-                        fields.child("client").map(RecordedClient::from),
-                        fields.instant("clientSeenAt").orElse(at.time())),
+                Author.from(fields, at),
                 fields.zxid("undoAt")
                         .map(zxid ->
                                 new Undo(zxid, fields.number("deletedBelow").orElse(0L))));
     }
 
-    public String sessionText() {
-        return "0x" + Long.toHexString(author.session());
+    public ZnodeChange withUndo(Optional<Undo> other) {
+        return new ZnodeChange(path, timeline, at, before, operation, cause, mode, bytes, acl, author, other);
+    }
+
+    public Optional<RestorePoint> restorePoint() {
+        return undo.map(known -> new RestorePoint(path, timeline, known.zxid()));
     }
 
     public Map<String, Object> toMap() {
@@ -77,13 +101,7 @@ public record ZnodeChange(
                 .putIfKnown("mode", mode)
                 .putIfKnown("bytes", bytes)
                 .putIfKnown("acl", acl)
-                .put("session", sessionText())
-                .putIfKnown("client", author.client().map(RecordedClient::toMap))
-                .putIfKnown(
-                        "clientSeenAt",
-                        Optional.of(author.seen())
-                                .filter(seen -> !seen.equals(at.time()))
-                                .map(Instant::toString))
+                .putAll(author.toMap(at))
                 .put("before", Zxid.text(before))
                 .putIfKnown("undoAt", undo.map(known -> Zxid.text(known.zxid())))
                 .putIfKnown("deletedBelow", undo.map(Undo::deletedBelow).filter(count -> count > 0))

@@ -75,15 +75,16 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
     /** Logs a transaction that no quorum has acknowledged. */
     void propose() throws IOException {
         propose(
+                1,
                 ZooDefs.OpCode.create,
                 new CreateTxn("/n" + (logged + 1), new byte[znodeBytes], ZooDefs.Ids.OPEN_ACL_UNSAFE, false, -1));
     }
 
-    private void propose(int type, Record transaction) throws IOException {
+    private void propose(long session, int type, Record transaction) throws IOException {
         pass(Duration.ofSeconds(1));
-        TxnHeader header = new TxnHeader(1, 0, ++logged, millis(), type);
+        TxnHeader header = new TxnHeader(session, 0, ++logged, millis(), type);
         tree.processTxn(header, transaction);
-        Request request = new Request(1, 0, type, header, transaction, logged);
+        Request request = new Request(session, 0, type, header, transaction, logged);
         request.setTxnDigest(new TxnDigest(2, tree.getTreeDigest()));
         files.append(request);
         files.commit();
@@ -96,7 +97,11 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
     }
 
     long commit(int type, Record transaction) throws IOException {
-        propose(type, transaction);
+        return commit(1, type, transaction);
+    }
+
+    long commit(long session, int type, Record transaction) throws IOException {
+        propose(session, type, transaction);
         committed = logged;
         return committed;
     }

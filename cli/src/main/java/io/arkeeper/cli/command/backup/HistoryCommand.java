@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Show when a znode was changed, by which client, and what it held.",
             "",
-            "Lists the changes of PATH and the znodes below it from the backup, the newest first, with the restore command that undoes the newest. It names each part of the time that the backup lacks. A MOMENT is what `restore --at` takes.",
+            "Lists the changes of PATH and the znodes below it from the backup, the newest first, with the restore command that undoes the accident. Deletions that belong together are one row. It says what that command brings back, takes back and leaves out, and names each part of the time that the backup lacks. A MOMENT is what `restore --at` takes.",
             "",
             TargetOptions.RULE
         },
@@ -44,8 +44,8 @@ import picocli.CommandLine.Spec;
             "18:the backup's target or key cannot be used"
         })
 public final class HistoryCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
-    String path;
+    @Parameters(index = "0", paramLabel = "PATH", description = "The znode. It may also follow NAME.")
+    String first;
 
     @Parameters(
             index = "1",
@@ -53,7 +53,7 @@ public final class HistoryCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = ReleaseName.DEFAULT,
             description = "Name of the release (default: ${DEFAULT-VALUE}).")
-    ReleaseName name;
+    String second;
 
     @Option(
             names = "--since",
@@ -112,7 +112,12 @@ public final class HistoryCommand implements Callable<Integer> {
         if (diff && since.isEmpty()) {
             throw new InvalidSetting("--diff needs the first moment; add --since, such as --since '1 hour ago'");
         }
-        String znode = ZnodePath.of("PATH", path);
+        boolean isNameFirst = second.startsWith("/") && !first.startsWith("/"); // as in restore NAME --path PATH
+        String znode = ZnodePath.of("PATH", isNameFirst ? second : first);
+        if (second.startsWith("/") && !isNameFirst) {
+            throw new InvalidSetting("history takes one path; run it for each, or for their common parent");
+        }
+        ReleaseName name = new ReleaseName(isNameFirst ? first : second);
         String result = new BackupReader(cli, name, where, source.source())
                 .read(cli.listener(spec.commandLine().getErr(), false), tasks -> {
                     UndoCommand undo = new UndoCommand(
@@ -130,8 +135,13 @@ public final class HistoryCommand implements Callable<Integer> {
         if (at.isPresent()) {
             PastContent content = history.content(znode, at.get());
             if (content.znode().isEmpty()) {
-                throw new InvalidSetting("%s did not exist at %s; leave --at out to see its changes"
-                        .formatted(Printable.of(znode), content.at()));
+                throw new InvalidSetting("%s did not exist at %s; leave --at out to see its changes%s"
+                        .formatted(
+                                Printable.of(znode),
+                                content.at(),
+                                content.behind()
+                                        .map(gap -> ". " + gap.sentence())
+                                        .orElse("")));
             }
             return output.render(content::asMap, () -> HistoryText.of(content));
         }

@@ -8,8 +8,10 @@ import io.arkeeper.cli.text.LineDiff;
 import io.arkeeper.cli.text.Plural;
 import io.arkeeper.cli.text.Printable;
 import io.arkeeper.cli.text.TextTable;
+import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.history.DeletionCause;
+import io.arkeeper.core.history.Incident;
 import io.arkeeper.core.history.PastContent;
 import io.arkeeper.core.history.PastDifference;
 import io.arkeeper.core.history.PastZnode;
@@ -21,6 +23,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -52,39 +55,89 @@ final class HistoryText {
         lines.add("Read %s from %s to %s."
                 .formatted(Plural.of(read.transactions(), "transaction"), read.from(), read.to()));
         read.gaps().forEach(gap -> lines.add(gap.sentence() + "."));
-        if (read.omitted() > 0) {
-            lines.add("%s left out: raise --limit, or add --until %s."
-                    .formatted(
-                            read.omitted() + Plural.form(read.omitted(), " older change is", " older changes are"),
-                            Zxid.text(read.changes().getLast().at().zxid())));
-        }
+        omitted(history).ifPresent(lines::add);
         history.workloadLimit().ifPresent(lines::add);
-        history.entries().stream()
-                .filter(entry -> entry.undo().isPresent())
-                .findFirst()
-                .ifPresent(entry -> lines.addAll(undo(entry)));
+        lines.addAll(UndoText.of(history));
         return printable(lines);
+    }
+
+    /** The row of an incident also stands for its deletions beyond the limit. */
+    private static Optional<String> omitted(PathHistory history) {
+        List<ZnodeChange> changes = history.read().changes();
+        long omitted = history.read().omitted()
+                - history.incidents().stream()
+                        .mapToLong(entry -> entry.listed().omitted())
+                        .sum();
+        if (omitted == 0) {
+            return Optional.empty();
+        }
+        return Optional.of("%s left out: raise --limit, or add --until %s%s."
+                .formatted(
+                        omitted + Plural.form(omitted, " older change is", " older changes are"),
+                        Zxid.text(changes.getLast().at().zxid()),
+                        history.incidentOf(changes.size() - 1)
+                                .filter(entry -> entry.listed().omitted() > 0)
+                                .map(entry -> " (%s for those before the deletion)"
+                                        .formatted(Zxid.text(
+                                                entry.listed().incident().undo().zxid())))
+                                .orElse("")));
     }
 
     private static String table(PathHistory history) {
         TextTable table = new TextTable(List.of("TIME", "ZXID", "OPERATION", "PATH", "UNDO AT", "SESSION", "CLIENT"));
-        for (PathHistory.Entry entry : history.entries()) {
-            ZnodeChange change = entry.change();
-            boolean byLeader = change.cause().equals(Optional.of(DeletionCause.CLEANUP));
-            table.row(Stream.of(
-                            TIME.format(change.at().time()),
-                            Zxid.text(change.at().zxid()),
-                            operation(change),
-                            change.path(),
-                            change.undo().map(undo -> Zxid.text(undo.zxid())).orElse("-"),
-                            byLeader ? "-" : change.sessionText(),
-                            byLeader
-                                    ? "the leader"
-                                    : entry.client().map(Client::text).orElse("not recorded"))
-                    .map(Printable::of)
-                    .toList());
+        for (int index = 0; index < history.entries().size(); index++) {
+            Optional<PathHistory.IncidentEntry> incident = history.incidentOf(index);
+            if (incident.isEmpty()) {
+                table.row(row(history.entries().get(index)));
+            } else if (incident.get().listed().changeIndexes().getFirst() == index) {
+                table.row(row(incident.get()));
+            }
         }
+        history.incidents().stream()
+                .filter(entry -> entry.listed().changeIndexes().isEmpty())
+                .sorted(Comparator.comparing(
+                        entry -> entry.listed().incident().last().time(), Comparator.reverseOrder()))
+                .forEach(entry -> table.row(row(entry)));
         return table.toString();
+    }
+
+    private static List<String> row(PathHistory.Entry entry) {
+        ZnodeChange change = entry.change();
+        boolean byLeader = change.cause().equals(Optional.of(DeletionCause.CLEANUP));
+        return row(
+                change.at(),
+                operation(change),
+                change.path(),
+                change.undo().map(undo -> Zxid.text(undo.zxid())).orElse("-"),
+                byLeader ? "-" : change.author().sessionText(),
+                byLeader ? "the leader" : client(entry.client()));
+    }
+
+    private static List<String> row(PathHistory.IncidentEntry entry) {
+        Incident incident = entry.listed().incident();
+        long below = incident.znodes() - (incident.isPathDeleted() ? 1 : 0);
+        return row(
+                incident.last(),
+                below == 0
+                        ? "delete"
+                        : "delete (%s%s below)"
+                                .formatted(incident.isPathDeleted() ? "with " : "", Plural.of(below, "znode")),
+                incident.undo().path(),
+                Zxid.text(incident.undo().zxid()),
+                incident.sessions() == 1
+                        ? incident.authors().getFirst().sessionText()
+                        : Plural.of(incident.sessions(), "session"),
+                entry.clients().stream().map(HistoryText::client).collect(Collectors.joining(", ")));
+    }
+
+    private static List<String> row(Position at, String... cells) {
+        return Stream.concat(Stream.of(TIME.format(at.time()), Zxid.text(at.zxid())), Stream.of(cells))
+                .map(Printable::of)
+                .toList();
+    }
+
+    private static String client(Optional<Client> client) {
+        return client.map(Client::text).orElse("not recorded");
     }
 
     private static String operation(ZnodeChange change) {
@@ -98,26 +151,9 @@ final class HistoryText {
         return change.operation() + detail.map(" (%s)"::formatted).orElse("");
     }
 
-    private static List<String> undo(PathHistory.Entry entry) {
-        ZnodeChange change = entry.change();
-        long below = change.undo().orElseThrow().deletedBelow();
-        String command = entry.undo().orElseThrow();
-        return List.of(
-                "To undo the change %s of %s%s and all later changes there, run:"
-                        .formatted(
-                                Zxid.text(change.at().zxid()),
-                                change.path(),
-                                below == 0
-                                        ? ""
-                                        : ", the deletion of %s below it,".formatted(Plural.of(below, "znode"))),
-                Printable.of(command).equals(command)
-                        ? "  " + command
-                        : "  the path has invisible characters, so take the command from -o json");
-    }
-
     static String of(PastContent content) {
         PastZnode znode = content.znode().orElseThrow();
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(behind(content));
         lines.add("%s at %s: %s, %s, ACL %s"
                 .formatted(
                         content.path(),
@@ -133,10 +169,11 @@ final class HistoryText {
     static String of(PastDifference difference) {
         PastContent from = difference.from();
         PastContent to = difference.to();
+        List<String> lines = new ArrayList<>(behind(to.behind().isPresent() ? to : from));
         if (difference.differences().isEmpty()) {
-            return printable(List.of("%s is the same at %s and at %s.".formatted(from.path(), from.at(), to.at())));
+            lines.add("%s is the same at %s and at %s.".formatted(from.path(), from.at(), to.at()));
+            return printable(lines);
         }
-        List<String> lines = new ArrayList<>();
         difference.differences().forEach(entry -> lines.add("%-8s %s".formatted(entry.operation(), entry.path())));
         if (difference.omitted() > 0) {
             lines.add("and %s more; raise --limit".formatted(difference.omitted()));
@@ -153,6 +190,11 @@ final class HistoryText {
                             : LineDiff.of(hex(before), hex(after)));
         }
         return printable(lines);
+    }
+
+    private static List<String> behind(PastContent content) {
+        return content.behind().map(gap -> "The backup is behind. " + gap.sentence() + ".").stream()
+                .toList();
     }
 
     private static String heading(PastContent content) {

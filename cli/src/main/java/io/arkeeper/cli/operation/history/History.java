@@ -10,8 +10,10 @@ import io.arkeeper.cli.operation.top.Workloads;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.MomentParser;
+import io.arkeeper.core.history.ListedIncident;
 import io.arkeeper.core.history.PastContent;
 import io.arkeeper.core.history.PastDifference;
+import io.arkeeper.core.history.RestorePoint;
 import io.arkeeper.core.history.ZnodeChange;
 import io.arkeeper.core.history.ZnodeChanges;
 import io.arkeeper.core.json.Tree;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the past of a path from a backup. A moment is any text that {@code restore --at} takes. Several threads may use
@@ -61,17 +64,40 @@ public record History(BackupTasks tasks, UndoCommand undo, Optional<Integer> tim
                                 to.map(typed -> moment("--until", typed))
                                         .filter(moment -> !(moment instanceof Moment.Latest))
                                         .map(Moment::toString))));
+        List<ListedIncident> incidents = read.incidents().orElse(List.of());
         Optional<Workloads> workloads = tasks.ensemble()
-                .filter(_ -> read.changes().stream()
-                        .anyMatch(change -> change.author().client().isPresent()))
+                .filter(_ -> Stream.concat(
+                                read.changes().stream().map(ZnodeChange::author),
+                                incidents.stream().flatMap(listed -> listed.incident().authors().stream()))
+                        .anyMatch(author -> author.client().isPresent()))
                 .map(Workloads::new);
         return new PathHistory(
                 read,
                 read.changes().stream()
                         .map(change -> new PathHistory.Entry(
-                                change, client(change.author(), workloads), undo.of(change, read.timelines() > 1)))
+                                change,
+                                client(change.author(), workloads),
+                                change.restorePoint().map(point -> undo.of(point, read.timelines() > 1))))
                         .toList(),
+                incidents.stream().map(listed -> entry(listed, read, workloads)).toList(),
                 workloads.flatMap(Workloads::limit));
+    }
+
+    private PathHistory.IncidentEntry entry(ListedIncident listed, ZnodeChanges read, Optional<Workloads> workloads) {
+        RestorePoint whole = listed.incident().undo();
+        RestorePoint part = listed.changeIndexes().stream()
+                .map(read.changes()::get)
+                .filter(change -> change.path().equals(read.path()))
+                .flatMap(change -> change.restorePoint().stream())
+                .findFirst()
+                .orElse(new RestorePoint(read.path(), whole.timeline(), whole.zxid()));
+        return new PathHistory.IncidentEntry(
+                listed,
+                listed.incident().authors().stream()
+                        .map(author -> client(author, workloads))
+                        .toList(),
+                undo.of(whole, read.timelines() > 1),
+                Optional.of(undo.of(part, read.timelines() > 1)).filter(_ -> !part.includes(whole.path())));
     }
 
     private static Optional<Client> client(ZnodeChange.Author author, Optional<Workloads> workloads) {

@@ -1,20 +1,23 @@
 package io.arkeeper.cli.operation.history;
 
 import io.arkeeper.cli.operation.top.Client;
+import io.arkeeper.core.history.ListedIncident;
 import io.arkeeper.core.history.ZnodeChange;
 import io.arkeeper.core.history.ZnodeChanges;
 import io.arkeeper.core.report.FieldWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
- * The changes of a path, with their clients' workloads and the commands that undo them.
+ * The changes of a path and its incidents, with their clients' workloads and the commands that undo them.
  *
  * @param entries one for each change, the newest first
  * @param workloadLimit why clients have no names, if that is so
  */
-public record PathHistory(ZnodeChanges read, List<Entry> entries, Optional<String> workloadLimit) {
+public record PathHistory(
+        ZnodeChanges read, List<Entry> entries, List<IncidentEntry> incidents, Optional<String> workloadLimit) {
     public record Entry(ZnodeChange change, Optional<Client> client, Optional<String> undo) {
         Map<String, Object> asMap() {
             return new FieldWriter()
@@ -25,9 +28,49 @@ public record PathHistory(ZnodeChanges read, List<Entry> entries, Optional<Strin
         }
     }
 
+    /**
+     * @param clients one for each author
+     * @param undoPart restores only the path that was asked for, if the incident reaches beyond it
+     */
+    public record IncidentEntry(
+            ListedIncident listed, List<Optional<Client>> clients, String undo, Optional<String> undoPart) {
+        Map<String, Object> asMap() {
+            return new FieldWriter()
+                    .putAll(listed.toMap())
+                    .put(
+                            "authors",
+                            IntStream.range(0, clients.size())
+                                    .mapToObj(this::author)
+                                    .toList())
+                    .put("undo", undo)
+                    .putIfKnown("undoPart", undoPart)
+                    .toMap();
+        }
+
+        private Map<String, Object> author(int index) {
+            return new FieldWriter()
+                    .putAll(listed.incident()
+                            .authors()
+                            .get(index)
+                            .toMap(listed.incident().first()))
+                    .putIfKnown("client", clients.get(index).map(Client::asMap))
+                    .toMap();
+        }
+    }
+
+    /** The incident that the change with this index belongs to. */
+    public Optional<IncidentEntry> incidentOf(int index) {
+        return incidents.stream()
+                .filter(entry -> entry.listed().changeIndexes().contains(index))
+                .findFirst();
+    }
+
     public Map<String, Object> asMap() {
         return new FieldWriter()
                 .putAll(read.toMap())
+                .putIfKnown("incidents", read.incidents().map(_ -> incidents.stream()
+                        .map(IncidentEntry::asMap)
+                        .toList()))
                 .put("changes", entries.stream().map(Entry::asMap).toList())
                 .toMap();
     }

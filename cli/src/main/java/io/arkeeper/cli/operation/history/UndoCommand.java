@@ -3,10 +3,9 @@ package io.arkeeper.cli.operation.history;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.text.ShellWord;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.history.ZnodeChange;
+import io.arkeeper.core.history.RestorePoint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -23,16 +22,13 @@ public record UndoCommand(String program, String target, List<String> source) {
     }
 
     /** @param namesTimeline whether the backup has several, which can have the same zxid */
-    Optional<String> of(ZnodeChange change, boolean namesTimeline) {
-        return change.undo().map(undo -> {
-            List<String> words = new ArrayList<>(List.of("--path", change.path(), "--at", Zxid.text(undo.zxid())));
-            if (namesTimeline) {
-                words.addAll(List.of("--timeline", Integer.toString(change.timeline())));
-            }
-            words.addAll(source);
-            return "%s restore %s %s"
-                    .formatted(
-                            program, target, words.stream().map(ShellWord::of).collect(Collectors.joining(" ")));
-        });
+    String of(RestorePoint point, boolean namesTimeline) {
+        List<String> words = new ArrayList<>(List.of("--path", point.path(), "--at", Zxid.text(point.zxid())));
+        if (namesTimeline) {
+            words.addAll(List.of("--timeline", Integer.toString(point.timeline())));
+        }
+        words.addAll(source);
+        return "%s restore %s %s"
+                .formatted(program, target, words.stream().map(ShellWord::of).collect(Collectors.joining(" ")));
     }
 }

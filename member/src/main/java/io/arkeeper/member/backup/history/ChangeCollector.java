@@ -6,6 +6,7 @@ import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.history.DeletionCause;
 import io.arkeeper.core.history.Operation;
 import io.arkeeper.core.history.ZnodeChange;
+import io.arkeeper.member.backup.archive.Place;
 import io.arkeeper.member.backup.archive.Stretch;
 import io.arkeeper.member.connection.ClientRecord;
 import io.arkeeper.member.database.LogRecords;
@@ -22,49 +23,66 @@ import io.arkeeper.member.database.StoredZnode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.zookeeper.data.ACL;
 
-/** Keeps the newest changes of a scope. Its memory depends on the limit and on what is alive, not on the length of the log. */
+/**
+ * Keeps the newest changes of a scope, and groups the deletions around it. Its memory depends on the limit and on what
+ * is alive, not on the length of the log.
+ */
 public final class ChangeCollector implements Stretch.Reader {
+    private record Row(ZnodeChange change, Optional<DeletionLog.Entry> deletion) {}
+
     private final Scope scope;
+    private final Scope surroundings;
     private final int limit;
     private final ReadProgress progress;
-    private final Deque<ZnodeChange> newest = new ArrayDeque<>();
+    private final Optional<Place> since;
+    private final Optional<Place> until;
+    private final Deque<Row> newest = new ArrayDeque<>();
+    private final DeletionGroups groups = new DeletionGroups();
     private long omitted;
     private long transactions;
     private boolean hasExisted;
 
     // since the last snapshot
-    private Ephemerals ephemerals = new Ephemerals();
-    private SessionClients clients = new SessionClients();
-    private DeletionRuns runs;
+    private Ephemerals ephemerals;
+    private SessionClients clients;
+    private DeletionLog deletions;
     private int timeline;
-    private long restorableFrom;
     private boolean exists;
     private boolean isWanted;
 
     public ChangeCollector(Scope scope, int limit, ReadProgress progress) {
+        this(scope, limit, progress, Optional.empty(), Optional.empty());
+    }
+
+    /** Keeps only the changes between two places, of a walk that reads more. */
+    ChangeCollector(Scope scope, int limit, ReadProgress progress, Optional<Place> since, Optional<Place> until) {
         this.scope = scope;
+        this.surroundings = scope.topLevel();
         this.limit = limit;
         this.progress = progress;
-        this.runs = new DeletionRuns(scope);
+        this.since = since;
+        this.until = until;
     }
 
     @Override
     public void begin(TimelineId id, ArchivedSnapshot snapshot, InputStream znodes) throws IOException {
         progress.snapshot(snapshot);
+        timeline = id.number();
         ephemerals = new Ephemerals();
         clients = new SessionClients();
-        runs = new DeletionRuns(scope);
-        timeline = id.number();
-        restorableFrom = snapshot.end().zxid();
+        deletions = new DeletionLog(new DeletionGroup.LogPart(timeline, snapshot.end()), groups);
         exists = false;
         isWanted = false;
         SnapshotZnodes.read(znodes, (path, znode) -> {
-            if (scope.includes(path)) {
+            if (surroundings.includes(path)) {
                 created(path, znode);
             }
         });
@@ -81,8 +99,7 @@ public final class ChangeCollector implements Stretch.Reader {
         LoggedTransaction transaction = LoggedTransaction.of(record);
         progress.transaction(transaction.position());
         transactions += isWanted ? 1 : 0;
-        Applying applying = new Applying(transaction.session(), transaction.position(), before);
-        transaction.steps().forEach(applying::step);
+        transaction.steps().forEach(new Applying(transaction, before)::step);
     }
 
     private void created(String path, StoredZnode znode) {
@@ -90,100 +107,110 @@ public final class ChangeCollector implements Stretch.Reader {
         exists |= path.equals(scope.root());
     }
 
-    private void deleted(String path) {
-        ephemerals.deleted(path);
-        exists &= !path.equals(scope.root());
-    }
-
     /** One transaction. */
     private final class Applying {
         private final long session;
         private final Position at;
         private final long before;
+        private final boolean isUpdate;
 
-        Applying(long session, Position at, long before) {
-            this.session = session;
-            this.at = at;
+        Applying(LoggedTransaction transaction, long before) {
+            this.session = transaction.session();
+            this.at = transaction.position();
             this.before = before;
+            this.isUpdate = transaction.steps().size() > 1
+                    && transaction.steps().stream().anyMatch(step -> !(step instanceof Delete));
         }
 
         void step(Step step) {
             switch (step) {
-                case Create(String path, StoredZnode znode) when scope.isAtOrBelow(path) -> create(path, znode);
+                case Create(String path, StoredZnode znode) when surroundings.includes(path) -> create(path, znode);
                 case SetData(String path, byte[] data)
-                when scope.includes(path) -> set(path, Operation.SET_DATA, Optional.of(data.length), Optional.empty());
+                when surroundings.includes(path) ->
+                    set(path, Operation.SET_DATA, Optional.of(data.length), Optional.empty());
                 case SetAcl(String path, List<ACL> acl)
-                when scope.includes(path) ->
+                when surroundings.includes(path) ->
                     set(path, Operation.SET_ACL, Optional.empty(), Optional.of(AclText.of(acl)));
                 case Delete(String path, boolean isCleanup)
-                when scope.isAtOrBelow(path) -> {
-                    ZnodeChange.Undo run = runs.deleted(session, path, before, at.time());
-                    // a run that began during the first snapshot can be restored only in part
-                    ZnodeChange.Undo undo = new ZnodeChange.Undo(
-                            Math.max(run.zxid(), restorableFrom), run.zxid() < restorableFrom ? 0 : run.deletedBelow());
+                when surroundings.includes(path) ->
                     delete(
                             path,
                             isCleanup ? Optional.of(DeletionCause.CLEANUP) : Optional.empty(),
-                            clients.ofRequest(session, at),
-                            undo);
-                }
+                            clients.ofRequest(session, at));
                 case EndSession(boolean hasExpired) -> endSession(hasExpired);
-                case NameClient(ClientRecord named) -> clients.add(named, at);
-                default -> {} // outside the scope
+                case NameClient(ClientRecord named) -> {
+                    clients.add(named, at);
+                    deletions.recorded(named.session(), at.zxid());
+                }
+                default -> {} // outside the surroundings
             }
         }
 
         private void create(String path, StoredZnode znode) {
-            runs.created(session, path);
-            if (scope.includes(path)) {
-                created(path, znode);
-                add(new ZnodeChange(
-                        path,
-                        timeline,
-                        at,
-                        before,
-                        Operation.CREATE,
-                        Optional.empty(),
-                        Optional.of(znode.mode()),
-                        Optional.of(znode.data().length),
-                        Optional.of(AclText.of(znode.acl())),
-                        clients.ofRequest(session, at),
-                        Optional.empty()));
+            deletions.created(path, session, at.zxid());
+            created(path, znode);
+            if (isListed(path)) {
+                add(
+                        new ZnodeChange(
+                                path,
+                                timeline,
+                                at,
+                                before,
+                                Operation.CREATE,
+                                Optional.empty(),
+                                Optional.of(znode.mode()),
+                                Optional.of(znode.data().length),
+                                Optional.of(AclText.of(znode.acl())),
+                                clients.ofRequest(session, at),
+                                Optional.empty()),
+                        Optional.empty());
             }
         }
 
         private void set(String path, Operation operation, Optional<Integer> bytes, Optional<String> acl) {
-            add(new ZnodeChange(
+            deletions.written(path, session, at.zxid());
+            if (isListed(path)) {
+                add(
+                        new ZnodeChange(
+                                path,
+                                timeline,
+                                at,
+                                before,
+                                operation,
+                                Optional.empty(),
+                                Optional.empty(),
+                                bytes,
+                                acl,
+                                clients.ofRequest(session, at),
+                                undo(path)),
+                        Optional.empty());
+            }
+        }
+
+        private void delete(String path, Optional<DeletionCause> cause, ZnodeChange.Author author) {
+            ZnodeChange change = new ZnodeChange(
                     path,
                     timeline,
                     at,
                     before,
-                    operation,
+                    Operation.DELETE,
+                    cause,
                     Optional.empty(),
                     Optional.empty(),
-                    bytes,
-                    acl,
-                    clients.ofRequest(session, at),
-                    unlessEphemeral(path, new ZnodeChange.Undo(before, 0))));
-        }
-
-        private void delete(
-                String path, Optional<DeletionCause> cause, ZnodeChange.Author author, ZnodeChange.Undo undo) {
-            if (scope.includes(path)) {
-                add(new ZnodeChange(
-                        path,
-                        timeline,
-                        at,
-                        before,
-                        Operation.DELETE,
-                        cause,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        author,
-                        unlessEphemeral(path, undo)));
-                deleted(path);
+                    Optional.empty(),
+                    author,
+                    undo(path));
+            Optional<DeletionLog.Entry> entry = Optional.empty();
+            if (ephemerals.isOwner(session, path)) { // a lock or a registration ends
+                deletions.forget(path);
+            } else {
+                entry = deletions.deleted(change, isUpdate, isListed(path));
             }
+            if (isListed(path)) {
+                add(change, entry);
+            }
+            ephemerals.deleted(path);
+            exists &= !path.equals(scope.root());
         }
 
         private void endSession(boolean hasExpired) {
@@ -191,23 +218,31 @@ public final class ChangeCollector implements Stretch.Reader {
                 delete(
                         path,
                         Optional.of(hasExpired ? DeletionCause.SESSION_EXPIRED : DeletionCause.SESSION_CLOSED),
-                        hasExpired ? clients.ofExpiry(session, at) : clients.ofRequest(session, at),
-                        new ZnodeChange.Undo(before, 0));
+                        hasExpired ? clients.ofExpiry(session, at) : clients.ofRequest(session, at));
             }
             clients.end(session);
+            deletions.ended(session);
+        }
+
+        private Optional<ZnodeChange.Undo> undo(String path) {
+            return ephemerals.contains(path) ? Optional.empty() : Optional.of(new ZnodeChange.Undo(before, 0));
+        }
+
+        private boolean isListed(String path) {
+            return isWanted
+                    && scope.includes(path)
+                    && since.map(this::isAfter).orElse(true)
+                    && !until.map(this::isAfter).orElse(false);
+        }
+
+        private boolean isAfter(Place place) {
+            return timeline == place.number() ? at.zxid() > place.zxid() : timeline > place.number();
         }
     }
 
-    private Optional<ZnodeChange.Undo> unlessEphemeral(String path, ZnodeChange.Undo undo) {
-        return ephemerals.contains(path) ? Optional.empty() : Optional.of(undo);
-    }
-
-    private void add(ZnodeChange change) {
-        if (!isWanted) {
-            return;
-        }
+    private void add(ZnodeChange change, Optional<DeletionLog.Entry> deletion) {
         hasExisted = true;
-        newest.addFirst(change);
+        newest.addFirst(new Row(change, deletion));
         if (newest.size() > limit) {
             newest.removeLast();
             omitted++;
@@ -216,7 +251,33 @@ public final class ChangeCollector implements Stretch.Reader {
 
     /** The newest first. */
     public List<ZnodeChange> changes() {
-        return List.copyOf(newest);
+        groups.complete();
+        return newest.stream()
+                .map(row -> row.deletion()
+                        .map(entry -> row.change().withUndo(row.change().undo().map(_ -> entry.undo())))
+                        .orElse(row.change()))
+                .toList();
+    }
+
+    /** The newest first, also those outside the scope. */
+    List<DeletionGroup> groups() {
+        groups.complete();
+        return groups.newestFirst();
+    }
+
+    /** Where the deletions of each group are in {@link #changes}. */
+    Map<DeletionGroup, List<Integer>> changeIndexes() {
+        groups.complete();
+        Map<DeletionGroup, List<Integer>> indexes = new HashMap<>();
+        int index = 0;
+        for (Row row : newest) {
+            if (row.deletion().isPresent()) {
+                indexes.computeIfAbsent(row.deletion().get().group(), _ -> new ArrayList<>())
+                        .add(index);
+            }
+            index++;
+        }
+        return indexes;
     }
 
     public long omitted() {

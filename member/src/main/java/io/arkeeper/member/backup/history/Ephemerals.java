@@ -32,6 +32,10 @@ final class Ephemerals {
         return owners.containsKey(path);
     }
 
+    boolean isOwner(long session, String path) {
+        return contains(path) && owners.get(path) == session;
+    }
+
     List<String> of(long session) {
         return paths.containsKey(session) ? List.copyOf(paths.get(session)) : List.of();
     }

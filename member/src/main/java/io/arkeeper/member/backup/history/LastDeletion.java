@@ -5,7 +5,6 @@ import io.arkeeper.core.backup.Outline;
 import io.arkeeper.core.history.Operation;
 import io.arkeeper.core.history.ZnodeChange;
 import io.arkeeper.member.backup.archive.Archive;
-import io.arkeeper.member.backup.archive.LogWalk;
 import io.arkeeper.member.backup.archive.Place;
 import io.arkeeper.member.backup.archive.Stretch;
 import java.io.IOException;
@@ -27,8 +26,9 @@ public record LastDeletion(Archive archive, List<Outline> timelines, ReadProgres
                 if (start.isAfter(moment) || !(isNewest || has(timeline, snapshot, scope))) {
                     continue;
                 }
-                ChangeCollector changes = new ChangeCollector(scope, 1, progress);
-                LogWalk.read(archive, timelines, Optional.of(start), Optional.of(moment), changes);
+                ChangeCollector changes = new IncidentReader(archive, timelines, progress)
+                        .read(scope, 1, Optional.of(start), Optional.of(moment))
+                        .collector();
                 if (changes.hasExisted()) {
                     return changes.changes().stream()
                             .filter(last -> last.operation() == Operation.DELETE)

@@ -24,6 +24,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -101,6 +102,10 @@ public final class PathState implements Stretch.Reader {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    SortedMap<String, StoredZnode> znodes() {
+        return Collections.unmodifiableSortedMap(znodes);
     }
 
     public Optional<PastZnode> root() {

@@ -5,14 +5,12 @@ public record Scope(String root, boolean subtree) {
     private static final String OWN = "/zookeeper";
 
     boolean includes(String path) {
-        return subtree ? isAtOrBelow(path) : path.equals(root);
+        return subtree ? ZnodePaths.isAtOrBelow(path, root) && !ZnodePaths.isAtOrBelow(path, OWN) : path.equals(root);
     }
 
-    boolean isAtOrBelow(String path) {
-        return root.equals("/") ? !isAtOrBelow(path, OWN) : isAtOrBelow(path, root);
-    }
-
-    private static boolean isAtOrBelow(String path, String top) {
-        return path.startsWith(top) && (path.length() == top.length() || path.charAt(top.length()) == '/');
+    /** The subtree of the root's top-level ancestor. An incident that includes the scope's root is in there. */
+    Scope topLevel() {
+        int end = root.indexOf('/', 1);
+        return new Scope(end < 0 ? root : root.substring(0, end), true);
     }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.member.backup.program;
 
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.Outline;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.Timeline;
@@ -16,6 +17,7 @@ import io.arkeeper.member.backup.archive.LogWalk;
 import io.arkeeper.member.backup.archive.Place;
 import io.arkeeper.member.backup.archive.Stretch;
 import io.arkeeper.member.backup.history.ChangeCollector;
+import io.arkeeper.member.backup.history.IncidentReader;
 import io.arkeeper.member.backup.history.PathState;
 import io.arkeeper.member.backup.history.ReadProgress;
 import io.arkeeper.member.backup.history.Scope;
@@ -51,8 +53,10 @@ final class HistoryTask {
             throw new InvalidSetting("--since is after --until; swap them");
         }
         List<Outline> timelines = request.own(chosen, all);
-        ChangeCollector collector = new ChangeCollector(scope, limit(), progress);
-        LogWalk walk = LogWalk.read(archive, timelines, since, until, collector);
+        IncidentReader reader = new IncidentReader(archive, timelines, progress);
+        IncidentReader.Read read = reader.read(scope, limit(), since, until);
+        ChangeCollector collector = read.collector();
+        LogWalk walk = read.walk();
         Timeline.Range range = walk.range();
         List<Gap> gaps = new ArrayList<>(walk.gaps());
         if (until.isEmpty() && gaps.stream().allMatch(gap -> gap.until().isPresent())) {
@@ -72,8 +76,9 @@ final class HistoryTask {
                         range.to(),
                         collector.changes(),
                         collector.omitted(),
+                        Optional.of(reader.incidents(collector, limit())),
                         gaps,
-                        collector.transactions(),
+                        read.transactions(),
                         all.timelines().size())
                 .toMap();
     }
@@ -101,29 +106,35 @@ final class HistoryTask {
     }
 
     Map<String, Object> content() throws IOException {
-        return content(place("at").orElseThrow(), new PathState(scope, progress))
-                .asMap();
+        return content("at", new PathState(scope, progress)).asMap();
     }
 
     Map<String, Object> difference() throws IOException {
-        Place since = place("since").orElseThrow();
-        Place until = place("until").orElseThrow();
         PathState one = new PathState(scope, progress);
         PathState other = new PathState(scope, progress);
-        PastContent from = content(since, one);
-        PastContent to = content(until, other);
+        PastContent from = content("since", one);
+        PastContent to = content("until", other);
         if (from.znode().isEmpty() && to.znode().isEmpty()) {
-            throw new InvalidSetting("%s existed neither at %s nor at %s; check the path and the moments"
-                    .formatted(scope.root(), from.at(), to.at()));
+            throw new InvalidSetting("%s existed neither at %s nor at %s; check the path and the moments%s"
+                    .formatted(
+                            scope.root(),
+                            from.at(),
+                            to.at(),
+                            to.behind().map(gap -> ". " + gap.sentence()).orElse("")));
         }
         List<PastDifference.Entry> entries = one.differencesTo(other);
         int shown = Math.min(limit(), entries.size());
         return new PastDifference(from, to, entries.subList(0, shown), entries.size() - shown).asMap();
     }
 
-    private PastContent content(Place place, PathState subtree) throws IOException {
+    private PastContent content(String option, PathState subtree) throws IOException {
+        Place place = place(option).orElseThrow();
         Position at = Stretch.to(place, archive, subtree);
-        return new PastContent(scope.root(), at, subtree.root());
+        return new PastContent(
+                scope.root(),
+                at,
+                subtree.root(),
+                request.moment(option) instanceof Moment.Latest ? behind(place.timeline(), at) : Optional.empty());
     }
 
     private int limit() {

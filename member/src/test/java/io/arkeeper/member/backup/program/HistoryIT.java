@@ -395,7 +395,7 @@ final class HistoryIT {
         create("/still");
         String since = Zxid.text(mark());
         PresentData ahead =
-                new PresentData("0".repeat(16), mark() + 100, Optional.empty(), -1, Optional.empty(), Duration.ZERO);
+                new PresentData("0".repeat(16), mark() + 1000, Optional.empty(), -1, Optional.empty(), Duration.ZERO);
 
         assertThat(changes("/still", Map.of("since", since)))
                 .matches(ZnodeChanges::isComplete)
@@ -405,6 +405,16 @@ final class HistoryIT {
                         .gaps())
                 .map(Gap::kind)
                 .containsExactly(Gap.Kind.BEHIND);
+        assertThat(result("content", "/still", Map.of("at", "latest", "present", ahead.toMap()))
+                        .tree("behind")
+                        .text("kind"))
+                .contains("behind");
+        Tree difference =
+                result("difference", "/still", Map.of("since", since, "until", "latest", "present", ahead.toMap()));
+        assertThat(List.of(
+                        difference.tree("from").has("behind"),
+                        difference.tree("to").has("behind")))
+                .containsExactly(false, true);
     }
 
     @Test

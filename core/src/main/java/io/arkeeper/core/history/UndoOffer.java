@@ -1,0 +1,47 @@
+package io.arkeeper.core.history;
+
+import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.FieldWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the restore that undoes an incident does, and what it does not.
+ *
+ * @param comparedWith the end of the backup; empty if it could not be read, and then effects are missing
+ * @param effects those with znodes, in the order of their kinds
+ * @param otherDeletions that it does not undo: earlier ones at its path, and those within an hour by the same client
+ *     or below the same top-level znode. The newest first; if there are too many, the oldest is the last
+ * @param otherDeletionCount also those that are not listed
+ */
+public record UndoOffer(
+        Optional<Position> comparedWith,
+        List<UndoEffect> effects,
+        List<Incident> otherDeletions,
+        long otherDeletionCount) {
+
+    static UndoOffer from(Tree fields) {
+        return new UndoOffer(
+                fields.child("comparedWith").map(Position::from),
+                fields.trees("effects").stream().map(UndoEffect::from).toList(),
+                fields.trees("otherDeletions").stream().map(Incident::from).toList(),
+                fields.requiredNumber("otherDeletionCount"));
+    }
+
+    public boolean has(UndoEffect.Kind kind) {
+        return effects.stream().anyMatch(effect -> effect.kind() == kind);
+    }
+
+    public Map<String, Object> toMap() {
+        return new FieldWriter()
+                .putIfKnown("comparedWith", comparedWith.map(Position::toMap))
+                .put("effects", effects.stream().map(UndoEffect::toMap).toList())
+                .put(
+                        "otherDeletions",
+                        otherDeletions.stream().map(Incident::toMap).toList())
+                .put("otherDeletionCount", otherDeletionCount)
+                .toMap();
+    }
+}

@@ -29,6 +29,7 @@ final class FaultInjector {
     private static final Duration DEFAULT_TICK = Duration.ofSeconds(2);
     private static final Duration SHORT_TICK = Duration.ofMillis(500); // the longest that a Setting leads to
     private static final int SYNC_TICKS = 5;
+    private static final Duration FINDING_LEADER = Duration.ofSeconds(2);
 
     private final TestEnsemble ensemble;
     private final Optional<NamespaceNetwork> network;
@@ -95,14 +96,16 @@ final class FaultInjector {
         return List.copyOf(violations);
     }
 
-    void happen(Step step) throws IOException, InterruptedException {
+    /** @param moment before which no fault begins, on the clock of {@link System#nanoTime()} */
+    void happen(Step step, long moment) throws IOException, InterruptedException {
         Random pick = new Random(step.pick());
         waitABit(step.before().toMillis());
+        waitUntil(moment - FINDING_LEADER.toNanos());
         if (step.fault().isOperation()) {
             heal();
         }
-        boolean first = inject(step.fault(), step, pick);
-        if (step.second().isPresent() && inject(step.second().get(), step, pick) && first) {
+        boolean first = inject(step.fault(), step, pick, moment);
+        if (step.second().isPresent() && inject(step.second().get(), step, pick, moment) && first) {
             pairs++;
         }
         waitABit(step.after().toMillis());
@@ -156,8 +159,9 @@ final class FaultInjector {
     }
 
     /** Returns whether there was a member for the fault. */
-    private boolean inject(Fault fault, Step step, Random pick) throws IOException, InterruptedException {
+    private boolean inject(Fault fault, Step step, Random pick, long moment) throws IOException, InterruptedException {
         Optional<String> leader = fault.isOfTheLeader() ? Optional.of(leader()) : ensemble.leaderAmong(awake());
+        waitUntil(moment);
         if (fault.castsDoubtOnTheLeader() && inDoubtSince.isEmpty()) {
             inDoubtSince = OptionalLong.of(System.nanoTime());
         }
@@ -422,5 +426,9 @@ final class FaultInjector {
     /** A pause of the schedule itself, not a wait for something. */
     private static void waitABit(long millis) throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(millis);
+    }
+
+    private static void waitUntil(long moment) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(moment - System.nanoTime());
     }
 }

@@ -4,11 +4,11 @@ import io.arkeeper.systemtest.soak.LockCheck.Hold;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -46,13 +46,7 @@ final class IdleHolders implements AutoCloseable {
     /** @param members the connect string of each member, by its address */
     void takeLocks(Map<String, String> members) throws IOException, InterruptedException {
         for (Map.Entry<String, String> member : members.entrySet()) {
-            for (int seconds : List.of(
-                    4,
-                    random.nextInt(5, 12),
-                    random.nextInt(12, 18),
-                    18,
-                    random.nextInt(19, 25),
-                    MAX_SESSION_SECONDS)) {
+            for (int seconds : List.of(4, random.nextInt(5, 17), 17, 18, random.nextInt(19, 25), MAX_SESSION_SECONDS)) {
                 Holder holder = new Holder(member.getKey(), member.getValue(), seconds);
                 try {
                     holder.take();
@@ -74,18 +68,16 @@ final class IdleHolders implements AutoCloseable {
     }
 
     /**
-     * Returns just before the next ping of the holders, when the leader has heard of them least recently. The library
+     * Returns a moment just before a ping of the holders, when the leader has heard of them least recently. The library
      * pings a third of the session timeout after its last request, so one request sets the time.
      */
-    void awaitMomentBeforePings() throws InterruptedException {
-        long moment = System.nanoTime() + AIMING.toNanos();
-        holders.sort(Comparator.comparing((Holder holder) -> holder.timeout).reversed());
-        long ping = moment + TimeUnit.MILLISECONDS.toNanos(random.nextInt(300, 600)); // a fault takes time to begin
+    long aim() {
+        long ping = AIMING.toMillis() + random.nextInt(400, 800); // a fault takes time to begin
         for (Holder holder : holders) {
-            TimeUnit.NANOSECONDS.sleep(ping - holder.timeout.dividedBy(3).toNanos() - System.nanoTime());
-            holder.client.exists(holder.lock, false, (_, _, _, _) -> {}, null);
+            CompletableFuture.delayedExecutor(ping - holder.timeout.toMillis() / 3, TimeUnit.MILLISECONDS)
+                    .execute(() -> holder.client.exists(holder.lock, false, (_, _, _, _) -> {}, null));
         }
-        TimeUnit.NANOSECONDS.sleep(moment - System.nanoTime());
+        return System.nanoTime() + AIMING.toNanos();
     }
 
     private ZooKeeper open(String server, int seconds, Watcher watcher) throws IOException {

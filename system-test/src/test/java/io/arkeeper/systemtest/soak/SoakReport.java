@@ -24,11 +24,13 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
                 Locale.ROOT,
                 """
                 %d clients create unique, sequential and ephemeral znodes and write and read registers, while members are killed, paused,
-                wiped, restarted, moved and scaled, and their network is cut. The whole history of each round is checked: no acknowledged
+                wiped, restarted, moved and scaled, their links are cut or stall in one direction, and `fsync` is slow.
+                The whole history of each round is checked: no acknowledged
                 write is lost, registers are linearizable, sequence numbers are unique and in order, no ephemeral znode outlives its session.
                 %d rounds (`SEED` %d to %d) in %d minutes: %,d faults of %d kinds, %,d operations checked and %,d of unknown outcome, %d
                 violations, at most %.1f s without an acknowledged write. Other clients watch znodes and take locks: no event is missed, false,
-                repeated or late, and no lock has two holders. %,d events and %,d locks were checked. %,d connections with a watch outlived an
+                repeated or late, and no lock has two holders where plain ZooKeeper prevents it, with sessions of 4 to 40 s; where it does not,
+                %,d had two. %,d events and %,d locks were checked. %,d connections with a watch outlived an
                 election and got %,d events afterwards; %,d locks were kept through one.
                 """,
                 CheckedWorkload.CLIENTS,
@@ -44,6 +46,7 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
                 checked.unheard(),
                 tally.violations().size(),
                 tally.longestPause().toMillis() / 1000.0,
+                checked.locks().excused(),
                 checked.watches().events(),
                 checked.locks().holds(),
                 checked.watches().kept(),

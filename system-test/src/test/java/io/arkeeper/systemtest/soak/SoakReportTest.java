@@ -29,7 +29,8 @@ final class SoakReportTest {
         assertThat(REPORT.text(tally)).endsWith("""
                         3 rounds (`SEED` 7 to 9) in 60 minutes: 3 faults of 2 kinds, 2,000 operations checked and 20 of unknown outcome, 2
                         violations, at most 6.2 s without an acknowledged write. Other clients watch znodes and take locks: no event is missed, false,
-                        repeated or late, and no lock has two holders. 1,800 events and 60 locks were checked. 14 connections with a watch outlived an
+                        repeated or late, and no lock has two holders where plain ZooKeeper prevents it, with sessions of 4 to 40 s; where it does not,
+                        2 had two. 1,800 events and 60 locks were checked. 14 connections with a watch outlived an
                         election and got 500 events afterwards; 10 locks were kept through one.
                         """);
         assertThat(REPORT.details(tally)).startsWith("""

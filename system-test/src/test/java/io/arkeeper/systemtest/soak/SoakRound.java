@@ -91,15 +91,14 @@ final class SoakRound {
 
     private void happen(Step step) throws IOException, InterruptedException {
         if (!schedule.defaultTicks()) {
-            injector.happen(step);
+            injector.happen(step, System.nanoTime());
             return;
         }
         Map<String, String> members = new TreeMap<>();
         ensemble.running().forEach(pod -> members.put(ensemble.pods().address(pod), ensemble.clientsOf(pod)));
         try (IdleHolders holders = workload.idleHolders(step.pick())) {
             holders.takeLocks(members);
-            holders.awaitMomentBeforePings();
-            injector.happen(step);
+            injector.happen(step, holders.aim());
         }
     }
 }

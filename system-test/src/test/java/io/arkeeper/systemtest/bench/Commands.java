@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,12 +52,18 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         return plain(ordinal, quorum(subnet));
     }
 
-    /** The same with TLS for clients and between servers. */
-    ProcessBuilder withTls(int subnet, int ordinal, ClientFiles files) throws IOException {
+    /**
+     * @param keys for TLS with clients and between servers
+     * @param zooCfg further lines, which take precedence
+     */
+    ProcessBuilder plain(int subnet, int ordinal, Optional<ClientFiles> keys, String zooCfg) throws IOException {
         return plain(
                 ordinal,
-                quorum(subnet)
-                        + """
+                quorum(subnet) + keys.map(files -> tls(subnet, ordinal, files)).orElse("") + zooCfg);
+    }
+
+    private static String tls(int subnet, int ordinal, ClientFiles files) {
+        return """
                 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
                 secureClientPortAddress=%s
                 secureClientPort=%d
@@ -67,8 +74,7 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
                 ssl.quorum.keyStore.location=%3$s
                 ssl.quorum.trustStore.location=%4$s
                 ssl.quorum.hostnameVerification=false
-                """.formatted(
-                                address(subnet, ordinal), Members.SECURE_CLIENTS, files.keys(), files.authorities()));
+                """.formatted(address(subnet, ordinal), Members.SECURE_CLIENTS, files.keys(), files.authorities());
     }
 
     private String quorum(int subnet) {

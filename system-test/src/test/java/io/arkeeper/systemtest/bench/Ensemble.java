@@ -74,7 +74,7 @@ final class Ensemble implements AutoCloseable {
     private ProcessBuilder command(int ordinal) throws IOException {
         return switch (contender) {
             case PLAIN ->
-                setup.tls() ? commands.withTls(subnet, ordinal, keysOf(ordinal)) : commands.plain(subnet, ordinal);
+                commands.plain(subnet, ordinal, setup.tls() ? Optional.of(keysOf(ordinal)) : Optional.empty(), "");
 
             case ARKEEPER ->
                 commands.member(subnet, ordinal, setup.tls() ? certificates.environment() : setup.environment());

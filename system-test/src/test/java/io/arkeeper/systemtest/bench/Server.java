@@ -98,11 +98,19 @@ record Server(Process process, String address, long startedNanos) implements Aut
 
     /** SIGSTOP: the process hangs, and its connections stay open. */
     void freeze() throws IOException, InterruptedException {
-        if (new ProcessBuilder("sh", "-c", "kill -STOP " + process.pid())
+        signal("STOP");
+    }
+
+    void resume() throws IOException, InterruptedException {
+        signal("CONT");
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+        if (new ProcessBuilder("sh", "-c", "kill -%s %d".formatted(name, process.pid()))
                         .start()
                         .waitFor()
                 != 0) {
-            throw new IOException("the server at %s was not frozen".formatted(address));
+            throw new IOException("the server at %s did not get SIG%s".formatted(address, name));
         }
     }
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Quotas;
@@ -33,8 +32,8 @@ final class PathQuotas {
     private record Limits(byte[] data, List<ACL> acl, int version) {}
 
     private final ReplayedTree backup;
-    private final SortedSet<String> wanted = new TreeSet<>();
-    private final SortedSet<String> present = new TreeSet<>();
+    private final Set<String> wanted = new TreeSet<>();
+    private final Set<String> present = new TreeSet<>();
     private final Map<String, Limits> limits = new HashMap<>();
     private final Map<String, Set<String>> folders = new HashMap<>(); // their children after the planned changes
 
@@ -76,7 +75,7 @@ final class PathQuotas {
     PathPlan addTo(PathPlan plan, String path) {
         List<PathChange> changes = new ArrayList<>(plan.changes());
         List<PathDifference> obstacles = new ArrayList<>(plan.obstacles());
-        SortedSet<String> all = new TreeSet<>(wanted);
+        Set<String> all = new TreeSet<>(wanted);
         all.addAll(present);
         List<String> restored = new ArrayList<>();
         for (String quota : all.stream().filter(this::differs).toList()) {

@@ -4,7 +4,7 @@ import io.arkeeper.member.database.ReplayedTree;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.apache.zookeeper.data.ACL;
 
@@ -14,7 +14,7 @@ record SaslUsers(ReplayedTree backup, ProgramRequest request, Dialogue dialogue)
     private static final String KNOWN = "saslUsers";
 
     void checkAll() {
-        SortedSet<String> named = new TreeSet<>();
+        Set<String> named = new TreeSet<>();
         for (Deque<String> open = new ArrayDeque<>(List.of("/")); !open.isEmpty(); ) {
             String path = open.pop();
             ReplayedTree.Znode znode = backup.znode(path).orElseThrow();
@@ -25,14 +25,14 @@ record SaslUsers(ReplayedTree backup, ProgramRequest request, Dialogue dialogue)
     }
 
     void check(PathPlan plan) {
-        SortedSet<String> named = new TreeSet<>();
+        Set<String> named = new TreeSet<>();
         plan.steps()
                 .filter(step -> step.kind().setsAcl())
                 .forEach(step -> addUsers(backup.znode(step.path()).orElseThrow(), named));
         warn(named);
     }
 
-    private static void addUsers(ReplayedTree.Znode znode, SortedSet<String> named) {
+    private static void addUsers(ReplayedTree.Znode znode, Set<String> named) {
         for (ACL entry : znode.acl()) {
             if (entry.getId().getScheme().equals("sasl")) {
                 named.add(entry.getId().getId());
@@ -40,7 +40,7 @@ record SaslUsers(ReplayedTree backup, ProgramRequest request, Dialogue dialogue)
         }
     }
 
-    private void warn(SortedSet<String> named) {
+    private void warn(Set<String> named) {
         request.texts(KNOWN).forEach(named::remove);
         if (request.fields().containsKey(KNOWN) && !named.isEmpty()) {
             dialogue.say(

@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup.history;
 
+import io.arkeeper.core.auth.DigestIds;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZKUtil;
@@ -16,7 +17,7 @@ final class AclText {
     private static String entry(ACL entry) {
         String scheme = entry.getId().getScheme();
         String id = scheme.equals("digest")
-                ? entry.getId().getId().replaceFirst("(?s):.*", ":x")
+                ? DigestIds.user(entry.getId().getId()) + ":x"
                 : entry.getId().getId();
         return scheme + ":" + id + ":" + ZKUtil.getPermString(entry.getPerms());
     }

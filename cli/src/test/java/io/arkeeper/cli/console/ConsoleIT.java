@@ -183,6 +183,10 @@ final class ConsoleIT {
         browser.awaitText("#znode", "does not exist", "delete", "\"shards\": 2");
         browser.awaitText("#changes", "/solr and the znodes below it (1)", "It brings back these znodes (2)");
         browser.screenshot("history");
+        browser.click("#language");
+        browser.awaitText("#changes", "/solr 及其下的 1 个 znode", "它会恢复这些 znode（2 个）");
+        browser.click("#language");
+        browser.awaitText("#changes", "It brings back");
         String[] words = (browser.text("#changes .command code").replace("'", "") + " --yes").split(" ");
         assertThat(Run.of(cli, Arrays.copyOfRange(words, 1, words.length)).exitCode())
                 .isZero();

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -34,7 +36,9 @@ final class Side implements AutoCloseable {
     private final ZKClientConfig config;
     private final Normalizer normalizer = new Normalizer();
     private final List<Session> sessions = new ArrayList<>();
-    private final List<Session> inspectors = new ArrayList<>(); // one for each server; they may read everything
+
+    /** One for each server. They may read everything, and watch the whole tree. */
+    private final List<Session> inspectors = new ArrayList<>();
 
     Side(Servers servers, ZKClientConfig config) {
         this.servers = servers;
@@ -46,6 +50,8 @@ final class Side implements AutoCloseable {
         for (int server = 0; server < Servers.COUNT; server++) {
             inspectors.add(open(server, LONG_SESSION));
             inspectors.getLast().client().addAuthInfo("digest", RandomRequests.ADMIN.getBytes(UTF_8));
+            Session.Recorder watcher = inspectors.getLast().watchers().getFirst();
+            inspectors.getLast().client().addWatch(RandomRequests.ROOT, watcher, AddWatchMode.PERSISTENT_RECURSIVE);
         }
         for (int number = 0; number < SESSIONS; number++) {
             sessions.add(open(number % Servers.COUNT, LONG_SESSION));
@@ -84,13 +90,15 @@ final class Side implements AutoCloseable {
         }
         inspectors.getFirst().barrier().join();
         awaitServers("an empty container or an expired znode is deleted", this::hasNothingToDelete);
+        List<Session> all =
+                Stream.concat(sessions.stream(), inspectors.stream()).toList();
         List<CompletableFuture<Long>> barriers =
-                sessions.stream().map(Session::barrier).toList();
+                all.stream().map(Session::barrier).toList();
         normalizer.stepEnded(
                 barriers.stream().mapToLong(CompletableFuture::join).max().orElseThrow());
         List<String> lines = new ArrayList<>(List.of(normalizer.text(answer)));
-        for (int number = 0; number < SESSIONS; number++) {
-            List<Session.Recorder> watchers = sessions.get(number).watchers();
+        for (int number = 0; number < all.size(); number++) {
+            List<Session.Recorder> watchers = all.get(number).watchers();
             for (int watcher = 0; watcher < watchers.size(); watcher++) {
                 List<WatchedEvent> events = watchers.get(watcher).take();
                 if (!step.ordered()) {

@@ -79,13 +79,13 @@ final class BesidePlainST {
         abstract int transactionsForReconnects();
 
         @BeforeEach
-        void prepare() throws IOException {
+        void prepare() {
             try {
                 network = open(NamespaceNetwork.of(3));
-            } catch (NetworkUnavailable e) {
+                disks = SlowFsync.compiledIn(root);
+            } catch (NetworkUnavailable | IOException e) {
                 abort(e.getMessage());
             }
-            disks = SlowFsync.compiledIn(root);
         }
 
         @AfterEach

@@ -22,7 +22,8 @@ class AlertFilesTest {
     private static final Release RELEASE = MYZK.in("zk").with("prometheusRule: {enabled: true}");
     private static final Path PLAIN = Release.CHART.resolve("files/prometheus-rules.yaml");
     private static final Path RUNBOOKS = Path.of("..", "docs", "runbooks.md");
-    private static final Pattern SECTION = Pattern.compile("(?s)\n## (\\w+)\n.*?(?=\n- \\*\\*Meaning)");
+    private static final Path CHINESE_RUNBOOKS = RUNBOOKS.resolveSibling("runbooks.zh-CN.md");
+    private static final Pattern SECTION = Pattern.compile("(?s)\n## (\\w+)\n.*?(?=\n- \\*\\*)");
 
     @Test
     void plainRules_areThoseOfThePrometheusRule() throws Exception {
@@ -36,15 +37,24 @@ class AlertFilesTest {
 
     @Test
     void eachAlert_hasARunbookThatBeginsWithItsRule() throws Exception {
+        compareRunbooks(RUNBOOKS, "**Meaning:**", "**Impact:**", "**Diagnosis:**", "**Fix:**");
+    }
+
+    @Test
+    void eachAlert_hasAChineseRunbookThatBeginsWithItsRule() throws Exception {
+        compareRunbooks(CHINESE_RUNBOOKS, "**含义：**", "**影响：**", "**诊断：**", "**处理：**");
+    }
+
+    private static void compareRunbooks(Path file, String... parts) throws Exception {
         Map<String, JsonObject> alerts = AlertsTest.rules(RELEASE);
-        String page = Files.readString(RUNBOOKS);
+        String page = Files.readString(file);
 
         assertThat(SECTION.matcher(page).results().map(section -> section.group(1)))
                 .containsExactlyElementsOf(alerts.keySet());
-        assertThat(Stream.of(page.split("\n## ")).skip(1)).allSatisfy(section -> assertThat(section)
-                .containsSubsequence("**Meaning:**", "**Impact:**", "**Diagnosis:**", "**Fix:**"));
+        assertThat(Stream.of(page.split("\n## ")).skip(1))
+                .allSatisfy(section -> assertThat(section).containsSubsequence(parts));
         compare(
-                RUNBOOKS,
+                file,
                 SECTION.matcher(page)
                         .replaceAll(section -> Matcher.quoteReplacement(head(alerts.get(section.group(1))))));
     }

@@ -8,16 +8,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A translated page below docs/ has the same blocks of code as the English one; only comments are translated. */
+/**
+ * A translated page below docs/ has the same headings, table rows and blocks of code as the English one. In the blocks,
+ * only comments are translated.
+ */
 final class TranslationsTest {
 
     private static final Path DOCS = Path.of("..", "docs");
     private static final String CHINESE = ".zh-CN.md";
     private static final Pattern BLOCK = Pattern.compile("^ *```(.*?)^ *```", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern COMMENT = Pattern.compile("(^|\\s+)# .*");
+    private static final Pattern HEADING_OR_ROW = Pattern.compile("(?m)^(#+|\\|) ");
 
     static Stream<String> translated() throws IOException {
         try (Stream<Path> files = Files.list(DOCS)) {
@@ -31,10 +36,27 @@ final class TranslationsTest {
         }
     }
 
+    @Test
+    void thePagesForPeopleOnCall_areTranslated() throws IOException {
+        assertThat(translated()).contains("troubleshoot", "investigate", "monitoring", "runbooks");
+    }
+
+    @ParameterizedTest
+    @MethodSource("translated")
+    void headingsAndTableRows_areTheSameInBothLanguages(String page) throws IOException {
+        assertThat(outline(page + CHINESE)).isEqualTo(outline(page + ".md"));
+    }
+
     @ParameterizedTest
     @MethodSource("translated")
     void blocksOfCode_areTheSameInBothLanguages(String page) throws IOException {
         assertThat(blocks(page + CHINESE)).isEqualTo(blocks(page + ".md"));
+    }
+
+    /** The mark that begins each heading and each table row. */
+    private static List<String> outline(String page) throws IOException {
+        String text = BLOCK.matcher(Files.readString(DOCS.resolve(page))).replaceAll("");
+        return HEADING_OR_ROW.matcher(text).results().map(mark -> mark.group(1)).toList();
     }
 
     private static List<String> blocks(String page) throws IOException {

@@ -13,17 +13,17 @@ public final class Promise {
 
     private final Duration limit;
     private final Duration syncTime;
-    private final long bindingLooks;
+    private final Duration period;
     private boolean hadMajority;
-    private long looksSinceShort;
+    private Duration heardSinceShort; // for how long it has heard its majority since it made the short promise
 
     /**
      * @param syncTime after which ZooKeeper's own leader steps down
      * @param period between two heartbeats
      */
     public Promise(Duration limit, Duration syncTime, Duration period) {
-        this.bindingLooks = 2 * limit.dividedBy(period);
-        this.looksSinceShort = bindingLooks;
+        this.period = period;
+        this.heardSinceShort = limit.multipliedBy(2);
         this.limit = limit;
         this.syncTime = syncTime;
     }
@@ -36,18 +36,18 @@ public final class Promise {
         if (expectsPauses) {
             return Optional.of(syncTime);
         }
-        looksSinceShort = 0;
+        heardSinceShort = Duration.ZERO;
         return Optional.of(limit);
     }
 
     /** Called as often as heartbeats are sent, while a majority was heard within the limit. */
     public synchronized void heardMajority() {
         hadMajority = true;
-        looksSinceShort = Math.min(looksSinceShort + 1, bindingLooks);
+        heardSinceShort = heardSinceShort.plus(period);
     }
 
     /** Whether the leader must step down if it has heard no majority within the limit. */
     public synchronized boolean binds() {
-        return looksSinceShort < bindingLooks;
+        return heardSinceShort.compareTo(limit.multipliedBy(2)) < 0;
     }
 }

@@ -62,7 +62,7 @@ final class ShortTraceTest {
     @Test
     void atDebugEverythingKeepsItsTrace() {
         assertThat(line(ZOOKEEPER, Level.DEBUG, new EOFException()))
-                .startsWith("connection broken\njava.io.EOFException: null\n\tat ");
+                .startsWith("connection broken\njava.io.EOFException\n\tat ");
     }
 
     @Test

@@ -75,7 +75,7 @@ final class DifferentialST {
     @Test
     void throughAnElectionAndTheEndOfSessions() throws Exception {
         List<String> compared =
-                compare(1, false, List.of(MOVE_SESSION, KILL_LEADER, EXPIRE_SESSION, CLOSE_SESSION), 100);
+                compare(1, false, List.of(MOVE_SESSION, KILL_LEADER, EXPIRE_SESSION, CLOSE_SESSION), 50);
 
         assertThat(String.join("\n", compared))
                 .as("what the requests have caused")

@@ -17,7 +17,7 @@ public record Heartbeat(Optional<Duration> stepsDownAfter, OptionalLong sentNano
 
     private static final int PER_LIMIT = 8;
 
-    /** The limit, and a byte that stays 0: members of 0.2.0 would take a 1 as leave to hold connections without a proof. */
+    /** The limit, and a byte that stays 0: members of 0.2.0 would hold connections after a 1, without a receipt. */
     private static final int MIN_LENGTH = Long.BYTES + 1; // later versions may append fields
 
     /**

@@ -20,7 +20,7 @@ final class HeartbeatTest {
     }
 
     @Test
-    void aFollowerOf020ReadsThePromise_andNoLeaveToHoldConnections() {
+    void aFollowerOf020ReadsThePromise_andDoesNotHoldConnections() {
         Heartbeat heartbeat = new Heartbeat(Optional.of(TICK), OptionalLong.of(-5));
 
         assertThat(heartbeat.bytes()).asHexString().startsWith("00000000000007D000");

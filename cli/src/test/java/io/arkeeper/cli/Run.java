@@ -1,7 +1,7 @@
 package io.arkeeper.cli;
 
 import io.arkeeper.cli.command.CliContext;
-import io.arkeeper.cli.kube.Cluster;
+import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.client.KubeconfigFiles;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;

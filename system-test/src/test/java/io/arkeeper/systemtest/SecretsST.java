@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.ensemble.HttpGet;
-import io.arkeeper.cli.kube.EnsembleSnapshotReader;
 import io.arkeeper.cli.kube.doctor.Doctor;
+import io.arkeeper.cli.kube.state.EnsembleSnapshotReader;
 import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.ProcessId;

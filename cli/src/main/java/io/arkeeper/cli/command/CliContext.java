@@ -1,7 +1,7 @@
 package io.arkeeper.cli.command;
 
 import io.arkeeper.cli.ensemble.ReleaseName;
-import io.arkeeper.cli.kube.Cluster;
+import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.client.Fabric8Cluster;
 import io.arkeeper.cli.kube.client.Kubeconfig;
 import io.arkeeper.cli.kube.client.KubeconfigFiles;

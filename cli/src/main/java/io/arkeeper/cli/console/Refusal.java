@@ -2,7 +2,7 @@ package io.arkeeper.cli.console;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.InvalidSettings;
 import io.arkeeper.core.json.UnusableContent;

@@ -1,7 +1,7 @@
 package io.arkeeper.cli.console;
 
 import io.arkeeper.cli.ensemble.Ensemble;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.operation.Stopwatch;
 import io.arkeeper.cli.operation.data.Znodes;
 import io.arkeeper.cli.operation.top.Top;

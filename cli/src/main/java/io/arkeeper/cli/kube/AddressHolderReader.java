@@ -3,6 +3,8 @@ package io.arkeeper.cli.kube;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.ensemble.AddressHolders;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.core.json.Tree;
 import java.net.URLEncoder;
 import java.time.Instant;

@@ -8,6 +8,14 @@ import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.KubernetesVersion;
+import io.arkeeper.cli.kube.objects.AppLabel;
+import io.arkeeper.cli.kube.objects.EventView;
+import io.arkeeper.cli.kube.objects.MemberContainer;
+import io.arkeeper.cli.kube.objects.PodView;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.core.json.Tree;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -184,9 +192,7 @@ final class KubernetesRecords implements EnsembleRecords {
     }
 
     private List<Tree> list(ApiResource kind) {
-        return connection
-                .cluster()
-                .list(kind.path(connection.namespace()) + "?" + EnsembleSnapshotReader.selector(name.text()));
+        return connection.cluster().list(kind.path(connection.namespace()) + "?" + AppLabel.selector(name.text()));
     }
 
     private List<Tree> permitted(ApiResource kind) {

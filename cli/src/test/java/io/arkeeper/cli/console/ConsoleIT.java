@@ -9,7 +9,7 @@ import io.arkeeper.cli.Run;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.ensemble.ClientProcess;
 import io.arkeeper.cli.ensemble.ReleaseName;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.testing.FakeCluster;
 import java.io.IOException;

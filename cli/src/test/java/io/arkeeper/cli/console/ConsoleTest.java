@@ -7,7 +7,7 @@ import io.arkeeper.cli.Run;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.testing.FakeCluster;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.arkeeper.cli.testing;
 
-import io.arkeeper.cli.kube.NodeOutage;
-import io.arkeeper.cli.kube.PodView;
+import io.arkeeper.cli.kube.objects.NodeOutage;
+import io.arkeeper.cli.kube.objects.PodView;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;

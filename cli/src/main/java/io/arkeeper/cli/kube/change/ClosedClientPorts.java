@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.change;
 
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import java.util.List;
 
 /** Finds the client port that an upgrade removes from the Services, because TLS is turned on or off. */

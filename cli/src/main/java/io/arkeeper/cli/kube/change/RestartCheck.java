@@ -1,7 +1,7 @@
 package io.arkeeper.cli.kube.change;
 
-import io.arkeeper.cli.kube.EnsembleSnapshot;
-import io.arkeeper.cli.kube.PodCondition;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
+import io.arkeeper.cli.kube.state.PodCondition;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Seat;

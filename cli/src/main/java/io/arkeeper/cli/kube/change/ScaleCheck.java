@@ -1,9 +1,9 @@
 package io.arkeeper.cli.kube.change;
 
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.EnsembleSet;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
-import io.arkeeper.cli.kube.PodView;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.EnsembleSet;
+import io.arkeeper.cli.kube.objects.PodView;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Ports;

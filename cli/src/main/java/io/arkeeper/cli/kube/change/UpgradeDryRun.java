@@ -3,11 +3,11 @@ package io.arkeeper.cli.kube.change;
 import static io.arkeeper.cli.ensemble.ParallelRequests.answer;
 import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
 
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.ClusterFailure.Kind;
-import io.arkeeper.cli.kube.RenderedManifest;
-import io.arkeeper.cli.kube.TreeDiff;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
+import io.arkeeper.cli.kube.release.RenderedManifest;
+import io.arkeeper.cli.kube.release.TreeDiff;
 import io.arkeeper.core.json.Tree;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.arkeeper.cli.kube.change;
 
-import io.arkeeper.cli.kube.AppLabel;
-import io.arkeeper.cli.kube.ChartSecrets;
-import io.arkeeper.cli.kube.ChartSecrets.Renewal;
-import io.arkeeper.cli.kube.Quantity;
-import io.arkeeper.cli.kube.RenderedManifest;
-import io.arkeeper.cli.kube.TreeDiff;
-import io.arkeeper.cli.kube.TreeDiff.Change;
+import io.arkeeper.cli.kube.objects.AppLabel;
+import io.arkeeper.cli.kube.objects.Quantity;
+import io.arkeeper.cli.kube.release.ChartSecrets;
+import io.arkeeper.cli.kube.release.ChartSecrets.Renewal;
+import io.arkeeper.cli.kube.release.RenderedManifest;
+import io.arkeeper.cli.kube.release.TreeDiff;
+import io.arkeeper.cli.kube.release.TreeDiff.Change;
 import io.arkeeper.cli.kube.storage.ClaimTemplates;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;

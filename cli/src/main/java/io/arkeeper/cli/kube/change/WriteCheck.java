@@ -2,9 +2,9 @@ package io.arkeeper.cli.kube.change;
 
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.PodProcess;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.Cluster.PodName;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.Cluster.PodName;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

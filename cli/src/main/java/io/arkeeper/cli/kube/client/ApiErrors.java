@@ -1,10 +1,10 @@
 package io.arkeeper.cli.kube.client;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.ClusterFailure.Kind;
-import io.arkeeper.cli.kube.MissingRight;
-import io.arkeeper.cli.kube.PodConnectionRights;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
+import io.arkeeper.cli.kube.api.MissingRight;
+import io.arkeeper.cli.kube.api.PodConnectionRights;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.net.UnknownHostException;

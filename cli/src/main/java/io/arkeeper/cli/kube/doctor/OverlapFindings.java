@@ -2,13 +2,13 @@ package io.arkeeper.cli.kube.doctor;
 
 import io.arkeeper.cli.ensemble.doctor.Finding;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
-import io.arkeeper.cli.kube.PodCondition.Unschedulable;
+import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.overlap.NeighbourReader;
 import io.arkeeper.cli.kube.overlap.Neighbours;
 import io.arkeeper.cli.kube.overlap.Overlap;
 import io.arkeeper.cli.kube.overlap.Overlaps;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
+import io.arkeeper.cli.kube.state.PodCondition.Unschedulable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.arkeeper.cli.kube.overlap;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.arkeeper.cli.kube.LabelSelector;
+import io.arkeeper.cli.kube.objects.LabelSelector;
 import io.arkeeper.cli.kube.overlap.Neighbours.Others;
 import java.io.IOException;
 import java.io.UncheckedIOException;

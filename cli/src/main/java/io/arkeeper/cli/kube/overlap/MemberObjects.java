@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.overlap;
 
-import io.arkeeper.cli.kube.AppLabel;
-import io.arkeeper.cli.kube.LabelSelector;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.objects.AppLabel;
+import io.arkeeper.cli.kube.objects.LabelSelector;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;
 import java.util.HashMap;

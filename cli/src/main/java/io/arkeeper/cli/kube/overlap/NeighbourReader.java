@@ -2,11 +2,11 @@ package io.arkeeper.cli.kube.overlap;
 
 import static io.arkeeper.cli.ensemble.ParallelRequests.answer;
 import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
-import static io.arkeeper.cli.kube.ClusterFailure.unlessForbidden;
+import static io.arkeeper.cli.kube.api.ClusterFailure.unlessForbidden;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.overlap.Neighbours.Pod;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;

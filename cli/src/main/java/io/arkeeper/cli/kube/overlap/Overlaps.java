@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.overlap;
 
-import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.overlap.Neighbours.Others;
 import io.arkeeper.cli.kube.overlap.SelectingKind.Effect;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

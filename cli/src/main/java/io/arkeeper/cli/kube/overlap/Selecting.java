@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.overlap;
 
-import io.arkeeper.cli.kube.LabelSelector;
+import io.arkeeper.cli.kube.objects.LabelSelector;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Map;

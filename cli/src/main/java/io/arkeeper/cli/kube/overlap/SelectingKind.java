@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.overlap;
 
-import io.arkeeper.cli.kube.ApiResource;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.core.backup.BackupTarget;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.ClaimView;
+import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.cli.kube.preflight.Requirements.Volume;
 import java.util.List;
 import java.util.Optional;

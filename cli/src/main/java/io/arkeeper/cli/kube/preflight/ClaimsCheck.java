@@ -1,10 +1,10 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.HelmRelease;
+import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
 import io.arkeeper.cli.kube.preflight.Check.Warn;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.cli.text.Plural;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.HelmRelease;
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.Quantity;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Map;

@@ -2,19 +2,19 @@ package io.arkeeper.cli.kube.preflight;
 
 import static io.arkeeper.cli.ensemble.ParallelRequests.answer;
 import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
-import static io.arkeeper.cli.kube.ClusterFailure.unlessForbidden;
+import static io.arkeeper.cli.kube.api.ClusterFailure.unlessForbidden;
 
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.EnsembleSet;
-import io.arkeeper.cli.kube.HelmRelease;
-import io.arkeeper.cli.kube.KubernetesVersion;
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.KubernetesVersion;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.EnsembleSet;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.cli.kube.overlap.NeighbourReader;
 import io.arkeeper.cli.kube.overlap.Neighbours;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Node;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Quota;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.StorageClass;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.core.json.Tree;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;
 import java.util.List;

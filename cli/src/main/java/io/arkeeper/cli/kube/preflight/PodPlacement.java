@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.LabelSelector;
-import io.arkeeper.cli.kube.NodeOutage;
-import io.arkeeper.cli.kube.NodeSelector;
+import io.arkeeper.cli.kube.objects.LabelSelector;
+import io.arkeeper.cli.kube.objects.NodeOutage;
+import io.arkeeper.cli.kube.objects.NodeSelector;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Node;
 import io.arkeeper.core.json.Tree;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.HelmRelease;
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
 import io.arkeeper.cli.kube.preflight.Check.Warn;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Quota;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.StorageClass;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.ApiResource;
-import io.arkeeper.cli.kube.Quantity;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.api.ApiResource;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Quota;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.core.json.Tree;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;

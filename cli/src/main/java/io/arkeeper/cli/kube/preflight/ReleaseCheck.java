@@ -1,9 +1,9 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.HelmRelease;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
 import io.arkeeper.cli.kube.preflight.Check.Warn;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import java.util.Optional;
 
 /** Checks whether the release exists already, and says what to do about it. */

@@ -1,9 +1,9 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.ApiResource;
-import io.arkeeper.cli.kube.MemberContainer;
-import io.arkeeper.cli.kube.Quantity;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.api.ApiResource;
+import io.arkeeper.cli.kube.objects.MemberContainer;
+import io.arkeeper.cli.kube.objects.Quantity;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import java.util.ArrayList;

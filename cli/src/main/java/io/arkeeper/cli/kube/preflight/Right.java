@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.PodConnectionRights;
+import io.arkeeper.cli.kube.api.PodConnectionRights;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

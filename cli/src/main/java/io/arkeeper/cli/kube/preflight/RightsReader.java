@@ -3,8 +3,8 @@ package io.arkeeper.cli.kube.preflight;
 import static io.arkeeper.cli.ensemble.ParallelRequests.answer;
 import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
 
-import io.arkeeper.cli.kube.AccessReview;
-import io.arkeeper.cli.kube.Cluster;
+import io.arkeeper.cli.kube.api.AccessReview;
+import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.core.json.Tree;
 import java.util.LinkedHashMap;
 import java.util.List;

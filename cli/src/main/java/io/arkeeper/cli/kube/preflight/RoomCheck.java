@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
 import io.arkeeper.cli.kube.preflight.Check.Warn;

@@ -2,12 +2,12 @@ package io.arkeeper.cli.kube.preflight;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
 import io.arkeeper.cli.kube.preflight.Check.Warn;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.tls.TlsMaterial;

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import java.util.List;
 
 /** Lists what the chart did with values of another chart. The chart writes that as lines of {@code KIND: TEXT}. */

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
-import static io.arkeeper.cli.kube.KubernetesVersion.OLDEST_MINOR;
+import static io.arkeeper.cli.kube.api.KubernetesVersion.OLDEST_MINOR;
 
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;

@@ -2,11 +2,11 @@ package io.arkeeper.cli.kube.storage;
 
 import static io.arkeeper.cli.kube.storage.ClaimTemplates.name;
 
-import io.arkeeper.cli.kube.AccessReview;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.ClusterFailure.Kind;
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.api.AccessReview;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;
 import java.util.List;

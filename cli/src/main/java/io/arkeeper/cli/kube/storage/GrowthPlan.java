@@ -2,9 +2,9 @@ package io.arkeeper.cli.kube.storage;
 
 import static io.arkeeper.cli.kube.storage.ClaimTemplates.name;
 
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.Quantity;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.Quantity;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

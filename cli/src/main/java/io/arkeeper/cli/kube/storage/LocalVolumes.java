@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.storage;
 
-import io.arkeeper.cli.kube.MemberContainer;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.objects.MemberContainer;
 import io.arkeeper.cli.kube.preflight.Requirements;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.kube.storage.NodeHosts.Host;
 import io.arkeeper.cli.text.Plural;
 import io.arkeeper.core.InvalidSettings;

@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.storage;
 
-import io.arkeeper.cli.kube.ApiResource;
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.api.ApiResource;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.core.json.Tree;
 import java.util.Map;
 import java.util.Optional;

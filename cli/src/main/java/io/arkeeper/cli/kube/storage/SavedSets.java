@@ -1,10 +1,10 @@
 package io.arkeeper.cli.kube.storage;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.arkeeper.cli.kube.ApiResource;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.HelmRelease;
+import io.arkeeper.cli.kube.api.ApiResource;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package io.arkeeper.cli.kube.storage;
 import static io.arkeeper.cli.kube.storage.ClaimTemplates.name;
 
 import io.arkeeper.cli.ensemble.Wait;
-import io.arkeeper.cli.kube.ApiResource;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.ClusterFailure.Kind;
-import io.arkeeper.cli.kube.TreeDiff;
+import io.arkeeper.cli.kube.api.ApiResource;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
+import io.arkeeper.cli.kube.release.TreeDiff;
 import io.arkeeper.core.json.Tree;
 import java.time.Duration;
 import java.util.ArrayList;

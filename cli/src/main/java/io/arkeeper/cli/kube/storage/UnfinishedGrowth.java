@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.storage;
 
-import io.arkeeper.cli.kube.EnsembleSnapshot;
-import io.arkeeper.cli.kube.ManualEdit;
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.objects.Quantity;
+import io.arkeeper.cli.kube.release.ManualEdit;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

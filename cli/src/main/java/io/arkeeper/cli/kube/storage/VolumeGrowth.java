@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.storage;
 
 import io.arkeeper.cli.ensemble.Wait;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.HelmRelease;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.core.json.Tree;
 import java.time.Duration;
 import java.util.List;

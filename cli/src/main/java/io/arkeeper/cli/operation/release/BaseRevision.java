@@ -3,10 +3,10 @@ package io.arkeeper.cli.operation.release;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.HelmRecord;
-import io.arkeeper.cli.kube.HelmRelease;
-import io.arkeeper.cli.kube.HelmRelease.Remedy;
-import io.arkeeper.cli.kube.ReleaseUse;
+import io.arkeeper.cli.kube.release.HelmRecord;
+import io.arkeeper.cli.kube.release.HelmRelease;
+import io.arkeeper.cli.kube.release.HelmRelease.Remedy;
+import io.arkeeper.cli.kube.state.ReleaseUse;
 import io.arkeeper.cli.operation.Listener;
 
 /**

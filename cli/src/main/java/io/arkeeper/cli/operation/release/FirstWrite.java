@@ -1,8 +1,8 @@
 package io.arkeeper.cli.operation.release;
 
 import io.arkeeper.cli.ensemble.ParallelRequests;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
 import io.arkeeper.cli.kube.change.WriteCheck;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.core.report.MemberReport;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.arkeeper.cli.operation.release;
 
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
-import io.arkeeper.cli.kube.HelmRelease;
 import io.arkeeper.cli.kube.change.UpgradePlan;
 import io.arkeeper.cli.kube.preflight.Check;
+import io.arkeeper.cli.kube.release.HelmRelease;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.kube.storage.GrowthPlan;
 import java.util.ArrayList;
 import java.util.List;

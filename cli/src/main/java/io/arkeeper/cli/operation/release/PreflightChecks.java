@@ -2,7 +2,6 @@ package io.arkeeper.cli.operation.release;
 
 import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.overlap.NeighbourReader;
 import io.arkeeper.cli.kube.overlap.Neighbours;
 import io.arkeeper.cli.kube.overlap.Overlaps;
@@ -19,6 +18,7 @@ import io.arkeeper.cli.kube.preflight.Preflight;
 import io.arkeeper.cli.kube.preflight.Requirements;
 import io.arkeeper.cli.kube.preflight.TlsSecretCheck;
 import io.arkeeper.cli.kube.preflight.TranslatedValuesCheck;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.arkeeper.cli.operation.release;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
-import io.arkeeper.cli.kube.HelmRelease;
-import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.change.RestartCheck;
 import io.arkeeper.cli.kube.change.ScaleCheck;
 import io.arkeeper.cli.kube.change.UpgradePlan;
+import io.arkeeper.cli.kube.release.HelmRelease;
+import io.arkeeper.cli.kube.release.RenderedManifest;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.text.Plural;
 import java.util.Optional;
 import java.util.Set;

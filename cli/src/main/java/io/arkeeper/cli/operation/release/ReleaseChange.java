@@ -1,7 +1,7 @@
 package io.arkeeper.cli.operation.release;
 
 import io.arkeeper.cli.helm.HelmReleases.HelmFailure;
-import io.arkeeper.cli.kube.HelmRelease;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.core.InvalidSettings;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.arkeeper.cli.operation.release;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.HelmRelease;
-import io.arkeeper.cli.kube.OtherChart;
+import io.arkeeper.cli.kube.release.HelmRelease;
+import io.arkeeper.cli.kube.release.OtherChart;
 import io.arkeeper.cli.operation.Listener;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.arkeeper.cli.operation.release;
 
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.MemberContainer;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.MemberContainer;
 import io.arkeeper.core.json.Tree;
 import java.nio.file.Path;
 import java.util.ArrayList;

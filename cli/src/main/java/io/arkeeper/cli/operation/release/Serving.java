@@ -1,8 +1,8 @@
 package io.arkeeper.cli.operation.release;
 
 import io.arkeeper.cli.ensemble.EnsembleHealth;
-import io.arkeeper.cli.kube.EnsembleSet;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
+import io.arkeeper.cli.kube.objects.EnsembleSet;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 
 /**
  * An ensemble whose members are all ready, and that has acknowledged a write.

@@ -3,8 +3,8 @@ package io.arkeeper.cli.operation.release;
 import io.arkeeper.cli.ensemble.DnsLabel;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.ChartSecrets;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.ChartSecrets;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.operation.Installation;
 import java.util.Optional;
 

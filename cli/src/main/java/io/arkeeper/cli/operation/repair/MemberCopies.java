@@ -6,7 +6,7 @@ import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.repair.DatabaseCheck.Verdict;
 import io.arkeeper.core.DataSize;

@@ -2,9 +2,9 @@ package io.arkeeper.cli.operation.repair;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.Cluster;
-import io.arkeeper.cli.kube.EnsembleSet;
-import io.arkeeper.cli.kube.NodeSelector;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.objects.EnsembleSet;
+import io.arkeeper.cli.kube.objects.NodeSelector;
 import io.arkeeper.cli.kube.overlap.NeighbourReader;
 import io.arkeeper.cli.kube.preflight.PodPlacement;
 import io.arkeeper.core.MemberId;

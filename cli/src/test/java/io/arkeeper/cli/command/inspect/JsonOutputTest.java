@@ -6,7 +6,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.ensemble.status.BackupRemarksTest;
 import io.arkeeper.cli.ensemble.status.StatusReport;
-import io.arkeeper.cli.kube.ClusterStatus;
+import io.arkeeper.cli.kube.state.ClusterStatus;
 import io.arkeeper.cli.local.LocalStatusTest;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.cli.testing.Snapshots;

@@ -3,7 +3,7 @@ package io.arkeeper.cli.command.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.Run;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.testing.FakeCluster;
 import java.nio.file.Path;
 import java.util.List;

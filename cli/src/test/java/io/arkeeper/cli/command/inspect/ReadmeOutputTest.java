@@ -3,9 +3,9 @@ package io.arkeeper.cli.command.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.ensemble.doctor.Diagnosis;
-import io.arkeeper.cli.kube.ClusterStatus;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
 import io.arkeeper.cli.kube.doctor.Doctor;
+import io.arkeeper.cli.kube.state.ClusterStatus;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.testing.ManualPage;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.ClusterFailure.Kind;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
 import io.arkeeper.cli.testing.FakeCluster;
 import java.nio.file.Path;
 import java.util.OptionalInt;

@@ -6,7 +6,7 @@ import io.arkeeper.cli.Run;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartRenderer;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.cli.testing.HelmSecret;
 import java.nio.file.Path;

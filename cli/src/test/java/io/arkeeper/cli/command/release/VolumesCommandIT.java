@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.core.json.Tree;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.ensemble.HttpGet;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.core.MemberExit;
 import java.nio.file.Path;

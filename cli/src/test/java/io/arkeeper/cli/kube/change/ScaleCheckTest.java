@@ -2,7 +2,7 @@ package io.arkeeper.cli.kube.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.EnsembleSnapshot;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.arkeeper.cli.kube.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.ChartSecrets.Renewal;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.ChartSecrets.Renewal;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

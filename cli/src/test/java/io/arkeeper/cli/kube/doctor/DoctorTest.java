@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.arkeeper.cli.ensemble.doctor.Finding;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
 import io.arkeeper.cli.ensemble.doctor.Severity;
-import io.arkeeper.cli.kube.HelmRelease;
+import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.Cause;

@@ -3,9 +3,9 @@ package io.arkeeper.cli.kube.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.ensemble.MemberReports;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
-import io.arkeeper.cli.kube.MissingRight;
-import io.arkeeper.cli.kube.PodCondition;
+import io.arkeeper.cli.kube.api.MissingRight;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
+import io.arkeeper.cli.kube.state.PodCondition;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.Cause;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.helm.ChartRenderer;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.ClusterFailure.Kind;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
 import io.arkeeper.cli.kube.preflight.Check;
 import io.arkeeper.cli.kube.preflight.FactsReader;
 import io.arkeeper.cli.kube.preflight.OverlapCheck;
 import io.arkeeper.cli.kube.preflight.Requirements;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.testing.FakeCluster;
 import java.nio.file.Path;
 import java.util.List;

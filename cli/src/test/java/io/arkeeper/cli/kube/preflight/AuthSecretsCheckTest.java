@@ -2,9 +2,9 @@ package io.arkeeper.cli.kube.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.testing.FakeCluster;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -2,7 +2,7 @@ package io.arkeeper.cli.kube.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.testing.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,8 +3,8 @@ package io.arkeeper.cli.kube.preflight;
 import static io.arkeeper.cli.kube.preflight.Facts.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
 import io.arkeeper.cli.kube.preflight.Check.Warn;
 import io.arkeeper.cli.testing.Snapshots;

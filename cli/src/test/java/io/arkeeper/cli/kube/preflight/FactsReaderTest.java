@@ -3,10 +3,10 @@ package io.arkeeper.cli.kube.preflight;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.ClusterFailure.Kind;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Quota;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.testing.FakeCluster;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -2,7 +2,7 @@ package io.arkeeper.cli.kube.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.Quantity;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.core.json.Tree;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

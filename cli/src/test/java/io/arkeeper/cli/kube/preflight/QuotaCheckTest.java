@@ -4,11 +4,11 @@ import static io.arkeeper.cli.kube.preflight.Facts.check;
 import static io.arkeeper.cli.kube.preflight.SmallChart.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
 import io.arkeeper.cli.kube.preflight.Check.Warn;
 import io.arkeeper.cli.kube.preflight.ClusterFacts.Quota;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

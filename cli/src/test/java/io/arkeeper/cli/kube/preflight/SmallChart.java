@@ -2,7 +2,7 @@ package io.arkeeper.cli.kube.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 
 /** What the chart makes of {@code myzk} with its defaults, as far as the checks look at it. */
 final class SmallChart {

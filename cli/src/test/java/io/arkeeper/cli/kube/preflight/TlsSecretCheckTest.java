@@ -2,10 +2,10 @@ package io.arkeeper.cli.kube.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.RenderedManifest;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
 import io.arkeeper.cli.kube.preflight.Check.Ok;
 import io.arkeeper.cli.kube.preflight.Check.Warn;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.testing.TestAuthority;
 import io.arkeeper.testing.TestAuthority.Issued;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.helm.ChartRenderer;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

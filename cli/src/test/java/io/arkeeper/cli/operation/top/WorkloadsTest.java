@@ -3,7 +3,7 @@ package io.arkeeper.cli.operation.top;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.kube.AddressHolderReader;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.testing.FakeCluster;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.EnsembleSnapshot;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.operation.adopt.AdoptResult;
 import io.arkeeper.cli.operation.adopt.AdoptResult.Outcome;
 import io.arkeeper.cli.operation.adopt.Adoption;

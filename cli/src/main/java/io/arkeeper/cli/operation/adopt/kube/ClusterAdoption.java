@@ -4,7 +4,7 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartRenderer;
 import io.arkeeper.cli.kube.Connection;
-import io.arkeeper.cli.kube.KubernetesVersion;
+import io.arkeeper.cli.kube.api.KubernetesVersion;
 import io.arkeeper.cli.operation.Installation;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.adopt.AdoptRequest;

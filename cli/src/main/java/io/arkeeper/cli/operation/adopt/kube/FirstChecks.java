@@ -2,12 +2,12 @@ package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClaimView;
-import io.arkeeper.cli.kube.MemberContainer;
-import io.arkeeper.cli.kube.Quantity;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.MemberContainer;
+import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.cli.kube.overlap.Predecessor;
 import io.arkeeper.cli.kube.preflight.Check;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.core.json.Tree;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.Cluster.PodName;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.MemberContainer;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.api.Cluster.PodName;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.objects.MemberContainer;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.operation.adopt.AdoptResult;
 import io.arkeeper.cli.operation.adopt.AdoptResult.Outcome;
 import io.arkeeper.cli.operation.adopt.Adoption;

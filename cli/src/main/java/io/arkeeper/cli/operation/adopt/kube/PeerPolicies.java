@@ -1,7 +1,7 @@
 package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.ensemble.ReleaseName;
-import io.arkeeper.cli.kube.LabelSelector;
+import io.arkeeper.cli.kube.objects.LabelSelector;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

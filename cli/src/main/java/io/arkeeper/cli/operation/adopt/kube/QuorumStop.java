@@ -6,7 +6,7 @@ import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClusterFailure;
+import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.operation.adopt.Adoption;
 import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.report.Coverage;

@@ -2,7 +2,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClaimView;
+import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.operation.adopt.kube;
 
-import io.arkeeper.cli.kube.MemberContainer;
+import io.arkeeper.cli.kube.objects.MemberContainer;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.kube.RenderedManifest;
+import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.operation.adopt.AdoptResult;
 import io.arkeeper.cli.operation.adopt.AdoptResult.Outcome;
 import io.arkeeper.cli.operation.adopt.kube.Journal.Step;

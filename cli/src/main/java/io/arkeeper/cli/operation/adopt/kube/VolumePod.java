@@ -3,7 +3,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.MemberContainer;
+import io.arkeeper.cli.kube.objects.MemberContainer;
 import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;

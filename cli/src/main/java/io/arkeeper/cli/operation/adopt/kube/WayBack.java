@@ -2,8 +2,8 @@ package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.kube.ClusterFailure;
-import io.arkeeper.cli.kube.PodView;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.objects.PodView;
 import io.arkeeper.core.adopt.OldReading;
 import io.arkeeper.core.json.Tree;
 import java.util.List;

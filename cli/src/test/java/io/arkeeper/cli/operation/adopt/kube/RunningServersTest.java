@@ -4,7 +4,7 @@ import static io.arkeeper.cli.operation.adopt.kube.Examples.OLD;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.cli.kube.Cluster.PodName;
+import io.arkeeper.cli.kube.api.Cluster.PodName;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;

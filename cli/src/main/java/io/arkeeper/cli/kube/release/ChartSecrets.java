@@ -1,0 +1,143 @@
+package io.arkeeper.cli.kube.release;
+
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.objects.AppLabel;
+import io.arkeeper.core.json.Tree;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The Secrets with certificates that the chart creates. Each rendering creates new ones, so only their annotations tell
+ * whether two are equivalent, and whether the next upgrade renews them.
+ */
+public final class ChartSecrets {
+
+    private static final String WHAT = "arkeeper.io/tls";
+    private static final String CA = "authority";
+    private static final String MEMBERS = "members";
+    private static final String ISSUED_FOR = "arkeeper.io/issued-for";
+    private static final String RENEW_AFTER = "arkeeper.io/renew-after";
+    private static final String ISSUER = "arkeeper.io/authority"; // the number of the CA
+    private static final String NEXT_ENDS = "arkeeper.io/authority-next-ends";
+    /** Annotations with times, which differ in each rendering. */
+    private static final List<String> TIMES =
+            List.of(RENEW_AFTER, NEXT_ENDS, "arkeeper.io/authority-since", "arkeeper.io/authority-ends");
+
+    private ChartSecrets() {}
+
+    /**
+     * A certificate that an upgrade renews.
+     *
+     * @param secret the name of its Secret
+     */
+    public record Renewal(String secret, String why) {
+
+        public String line() {
+            return "~ Secret/%s: renewed, because %s".formatted(secret, why);
+        }
+    }
+
+    /** The names of a release's Secrets in the cluster. They stay when the release is uninstalled. */
+    public static List<String> namesOf(String release, String namespace, Cluster cluster) {
+        return cluster
+                .list("/api/v1/namespaces/%s/secrets?%s".formatted(namespace, AppLabel.selector(release)))
+                .stream()
+                .filter(secret -> annotation(secret, WHAT).isPresent())
+                .map(ChartSecrets::name)
+                .toList();
+    }
+
+    /** The name of the Secret that members mount, if it was rendered. */
+    public static Optional<String> ofMembers(RenderedManifest manifest) {
+        return manifest.ofKind("Secret").stream()
+                .filter(secret -> annotation(secret, WHAT).equals(Optional.of(MEMBERS)))
+                .map(ChartSecrets::name)
+                .findFirst();
+    }
+
+    /**
+     * The renewals in an upgrade, by the same rules as the chart's {@code secret-tls.yaml}.
+     *
+     * @param live the Secret of a name as it is in the cluster
+     */
+    public static List<Renewal> due(
+            RenderedManifest before, RenderedManifest after, Function<String, Optional<Tree>> live, Instant now) {
+        List<Tree> made = after.ofKind("Secret").stream()
+                .filter(secret -> annotation(secret, WHAT).isPresent())
+                .filter(secret -> before.objects().containsKey("Secret/" + name(secret)))
+                .toList();
+        Map<String, Tree> found = new LinkedHashMap<>();
+        made.forEach(secret -> live.apply(name(secret)).ifPresent(there -> found.put(name(secret), there)));
+        boolean hasCa = made.stream().filter(ChartSecrets::isCa).allMatch(secret -> found.containsKey(name(secret)));
+        List<Renewal> due = new ArrayList<>();
+        made.forEach(secret -> why(secret, Optional.ofNullable(found.get(name(secret))), hasCa, now)
+                .ifPresent(why -> due.add(new Renewal(name(secret), why))));
+        return due;
+    }
+
+    private static Optional<String> why(Tree wanted, Optional<Tree> there, boolean hasCa, Instant now) {
+        if (there.isEmpty()) {
+            return Optional.of("it was deleted");
+        }
+        if (!hasCa) {
+            return Optional.of("the CA was deleted; give clients the new one");
+        }
+        String issuer = annotation(wanted, ISSUER).orElse("1");
+        if (!annotation(there.get(), ISSUER).orElse("1").equals(issuer)) {
+            return Optional.of("CA %s signs from now on".formatted(issuer));
+        }
+        if (isCa(wanted)) {
+            return annotation(there.get(), NEXT_ENDS).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("there is no next CA yet; give clients the ca.crt that has it");
+        }
+        if (!annotation(there.get(), ISSUED_FOR).equals(annotation(wanted, ISSUED_FOR))) {
+            return Optional.of("its names or its number of days change");
+        }
+        Instant due = renewAfter(there.get());
+        return due.isAfter(now)
+                ? Optional.empty()
+                : Optional.of("two thirds of its lifetime were over at %s".formatted(due));
+    }
+
+    private static Instant renewAfter(Tree secret) {
+        try {
+            return Instant.ofEpochSecond(
+                    Long.parseLong(annotation(secret, RENEW_AFTER).orElse("0")));
+        } catch (NumberFormatException | DateTimeException e) {
+            return Instant.EPOCH; // edited by hand, so it is not known
+        }
+    }
+
+    private static boolean isCa(Tree secret) {
+        return annotation(secret, WHAT).equals(Optional.of(CA));
+    }
+
+    private static Optional<String> annotation(Tree object, String name) {
+        return Optional.ofNullable(
+                object.tree("metadata").textsByKey("annotations").get(name));
+    }
+
+    private static String name(Tree object) {
+        return object.tree("metadata").requiredText("name");
+    }
+
+    /** The part that is the same each time the same values are rendered. */
+    static Map<String, Object> withoutRenderedTimes(Tree secret) {
+        Map<String, Object> metadata =
+                new LinkedHashMap<>(secret.tree("metadata").asMap());
+        Map<String, String> annotations = secret.tree("metadata").textsByKey("annotations");
+        TIMES.forEach(annotations::remove);
+        metadata.put("annotations", annotations);
+        Map<String, Object> kept = new LinkedHashMap<>(secret.asMap());
+        kept.remove("data");
+        kept.put("metadata", metadata);
+        return kept;
+    }
+}

@@ -1,0 +1,171 @@
+package io.arkeeper.cli.kube.release;
+
+import io.arkeeper.core.json.Tree;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The newest revision of a release as Helm keeps it in a Secret: it is read without Helm.
+ *
+ * @param status Helm's status, e.g. deployed, failed, pending-install
+ * @param changedAt when this revision was made
+ * @param description Helm's message about it, e.g. why it failed
+ * @param values the user's values, without the chart's defaults
+ * @param manifest what was rendered
+ * @param neverWaits whether a Helm inside a Java process made it, as in this command. That one finishes within
+ *     seconds, whereas {@code helm --wait} leaves a revision pending until all pods are ready
+ */
+public record HelmRelease(
+        int revision,
+        String status,
+        String chart,
+        Instant changedAt,
+        String description,
+        Map<String, Object> values,
+        String manifest,
+        boolean neverWaits) {
+
+    public static final String DEPLOYED = "deployed";
+
+    private static final String UNINSTALLING = "uninstalling";
+    private static final String UNINSTALLED = "uninstalled"; // with Helm's --keep-history
+    private static final String PROGRAM = "java"; // client-go uses the name of its process
+
+    /** A revision for which it is not known whether its Helm waits. */
+    public HelmRelease(
+            int revision,
+            String status,
+            String chart,
+            Instant changedAt,
+            String description,
+            Map<String, Object> values,
+            String manifest) {
+        this(revision, status, chart, changedAt, description, values, manifest, false);
+    }
+
+    /** The command that completes an unfinished change of a release. */
+    public enum Remedy {
+        /** no change is unfinished */
+        NONE,
+        /** it was never completely installed, so it may be removed and installed again */
+        INSTALL,
+        /** members may serve, so the change is repeated and nothing is removed */
+        UPGRADE,
+        /** it was being removed */
+        UNINSTALL
+    }
+
+    /** The path of the Secrets of all revisions of a release. */
+    public static String path(String namespace, String name) {
+        return "/api/v1/namespaces/%s/secrets?labelSelector=owner%%3Dhelm,name%%3D%s".formatted(namespace, name);
+    }
+
+    /** The path of this revision's own Secret. */
+    public String secret(String namespace, String name) {
+        return "/api/v1/namespaces/%s/secrets/sh.helm.release.v1.%s.v%d".formatted(namespace, name, revision);
+    }
+
+    public static Optional<HelmRelease> newestOf(List<Tree> secrets) {
+        return secrets.stream()
+                .max(Comparator.comparingInt(HelmRelease::version))
+                .map(HelmRelease::ofSecret);
+    }
+
+    /** The same without a change that is running or was interrupted. */
+    public static Optional<HelmRelease> newestEndedOf(List<Tree> secrets) {
+        return secrets.stream()
+                .sorted(Comparator.comparingInt(HelmRelease::version).reversed())
+                .map(HelmRelease::ofSecret)
+                .filter(release -> !release.isPending())
+                .findFirst();
+    }
+
+    private static int version(Tree secret) {
+        return Integer.parseInt(
+                secret.tree("metadata").tree("labels").text("version").orElse("0"));
+    }
+
+    private static HelmRelease ofSecret(Tree secret) {
+        boolean neverWaits = secret.tree("metadata").trees("managedFields").stream()
+                .anyMatch(writer -> writer.text("manager").equals(Optional.of(PROGRAM)));
+        return of(HelmRecord.unpacked(secret), neverWaits);
+    }
+
+    static HelmRelease of(Tree release) {
+        return of(release, false);
+    }
+
+    private static HelmRelease of(Tree release, boolean neverWaits) {
+        Tree info = release.tree("info");
+        Tree chart = release.tree("chart").tree("metadata");
+        return new HelmRelease(
+                release.number("version", 1),
+                info.text("status").orElse("unknown"),
+                chart.text("name").orElse("?") + "-" + chart.text("version").orElse("?"),
+                info.text("last_deployed")
+                        .map(text -> OffsetDateTime.parse(text).toInstant())
+                        .orElse(Instant.EPOCH),
+                String.join(", ", info.text("description").orElse("").lines().toList()),
+                release.tree("config").asMap(),
+                release.text("manifest").orElse(""),
+                neverWaits);
+    }
+
+    public boolean isDeployed() {
+        return status.equals(DEPLOYED);
+    }
+
+    /** Helm was interrupted during a change, or is changing the release now. */
+    public boolean isPending() {
+        return status.startsWith("pending-") || status.equals(UNINSTALLING);
+    }
+
+    /** Another Helm may still be changing it: the cluster does not show whether it waits for pods or was killed. */
+    public boolean mayBeUnderWay() {
+        return isPending() && !neverWaits;
+    }
+
+    /** Only Helm's history of the release exists. */
+    public boolean isUninstalled() {
+        return status.equals(UNINSTALLED);
+    }
+
+    /**
+     * Only a first revision can be without any member that serves: before every later one the ensemble may have run.
+     */
+    public Remedy remedy() {
+        return switch (status) {
+            case DEPLOYED -> Remedy.NONE;
+            case UNINSTALLING -> Remedy.UNINSTALL;
+            case UNINSTALLED -> Remedy.INSTALL;
+            case "failed", "pending-install" -> revision == 1 ? Remedy.INSTALL : Remedy.UPGRADE;
+            default -> Remedy.UPGRADE;
+        };
+    }
+
+    /** Explains Helm's status to the user; empty if the release is deployed. */
+    public Optional<String> trouble() {
+        return switch (status) {
+            case DEPLOYED -> Optional.empty();
+            case "pending-install" ->
+                Optional.of("Its installation started at %s and has not finished.".formatted(changedAt));
+            case "pending-upgrade", "pending-rollback" ->
+                Optional.of("Its upgrade started at %s and has not finished.".formatted(changedAt));
+            case UNINSTALLING -> Optional.of("Its removal started at %s and has not finished.".formatted(changedAt));
+            case "failed" -> Optional.of("Its last change failed: %s.%s".formatted(description, aboutConflict()));
+            default -> Optional.of("Helm reports its status as %s.".formatted(status));
+        };
+    }
+
+    /** Helm 4 uses server-side apply, which fails for fields that another program has set, such as kubectl. */
+    private String aboutConflict() {
+        return description.contains("Apply failed with") && description.contains("conflict")
+                ? " Another program has set these fields: `arkeeper upgrade` overwrites them, `helm upgrade` only with"
+                        + " --force-conflicts."
+                : "";
+    }
+}

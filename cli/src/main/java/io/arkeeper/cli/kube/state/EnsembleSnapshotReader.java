@@ -1,0 +1,312 @@
+package io.arkeeper.cli.kube.state;
+
+import static io.arkeeper.cli.ensemble.ParallelRequests.answer;
+import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
+
+import io.arkeeper.cli.ensemble.EnsembleRecords.LogTail;
+import io.arkeeper.cli.ensemble.HttpGet;
+import io.arkeeper.cli.ensemble.MemberReports;
+import io.arkeeper.cli.ensemble.OutOfMemory;
+import io.arkeeper.cli.ensemble.ParallelRequests;
+import io.arkeeper.cli.kube.api.ApiResource;
+import io.arkeeper.cli.kube.api.Cluster;
+import io.arkeeper.cli.kube.api.Cluster.PodName;
+import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.kube.api.MissingRight;
+import io.arkeeper.cli.kube.api.PodConnectionRights;
+import io.arkeeper.cli.kube.objects.AppLabel;
+import io.arkeeper.cli.kube.objects.ClaimView;
+import io.arkeeper.cli.kube.objects.EnsembleSet;
+import io.arkeeper.cli.kube.objects.EventView;
+import io.arkeeper.cli.kube.objects.IntOrPercent;
+import io.arkeeper.cli.kube.objects.MemberContainer;
+import io.arkeeper.cli.kube.objects.NodeOutage;
+import io.arkeeper.cli.kube.objects.PodView;
+import io.arkeeper.cli.kube.release.HelmRelease;
+import io.arkeeper.cli.kube.release.ManualEdit;
+import io.arkeeper.cli.kube.release.OtherChart;
+import io.arkeeper.cli.kube.state.EnsembleSnapshot.Budget;
+import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.EnsembleReport;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.MembershipView;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Takes snapshots of one release. All requests run at the same time, because each is a round trip to the API server.
+ */
+public final class EnsembleSnapshotReader {
+
+    static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration LOG_TIMEOUT = Duration.ofSeconds(5); // a node can be dead before Kubernetes knows
+    private static final String PORT_FORWARD = "pods/portforward";
+
+    private final Cluster cluster;
+    private final String context;
+    private final String namespace;
+    private final String name;
+    private final InstantSource clock;
+
+    public EnsembleSnapshotReader(Cluster cluster, String context, String namespace, String name, InstantSource clock) {
+        this.cluster = cluster;
+        this.context = context;
+        this.namespace = namespace;
+        this.name = name;
+        this.clock = clock;
+    }
+
+    /** A complete snapshot. */
+    public EnsembleSnapshot read() {
+        CompletableFuture<List<Tree>> objects = ask(this::objects);
+        CompletableFuture<Optional<Tree>> budget =
+                ask(() -> cluster.list(of("/apis/policy/v1/namespaces/%s/poddisruptionbudgets")).stream()
+                        .filter(found -> !EnsembleSet.isForObservers(found))
+                        .findFirst());
+        CompletableFuture<Optional<HelmRelease>> release = ask(this::release);
+        EnsembleSnapshot members = members(objects);
+        return members.with(
+                answer(budget).map(found -> budget(found, members.servers())),
+                answer(release),
+                edits(answer(objects), answer(release)),
+                membership(members));
+    }
+
+    /** The leader's next change of the membership, while that differs from what is wanted. */
+    public Optional<MembershipView> membership(EnsembleSnapshot now) {
+        return now.change().isEmpty()
+                ? Optional.empty()
+                : now.health().leader().flatMap(leader -> {
+                    PodName pod = new PodName(namespace, leader.name());
+                    int port = now.set().orElseThrow().httpPort();
+                    return MemberReports.readMembership(cluster.ask(pod, port, EnsembleReport.PATH, MEMBER_TIMEOUT)
+                            .orFromControlPort(
+                                    controlPort -> cluster.ask(pod, controlPort, EnsembleReport.PATH, MEMBER_TIMEOUT)));
+                });
+    }
+
+    /** A smaller snapshot for repeated reads: without Helm's record, which is large, and without the budget. */
+    public EnsembleSnapshot progress() {
+        return members(ask(this::objects));
+    }
+
+    private List<Tree> objects() {
+        return cluster.list(of(EnsembleSet.PATH));
+    }
+
+    private EnsembleSnapshot members(CompletableFuture<List<Tree>> objects) {
+        CompletableFuture<List<PodView>> pods = ask(() -> cluster.list(of("/api/v1/namespaces/%s/pods")).stream()
+                .map(PodView::of)
+                .toList());
+        CompletableFuture<List<ClaimView>> claims =
+                ask(() -> cluster.list(of("/api/v1/namespaces/%s/persistentvolumeclaims")).stream()
+                        .map(ClaimView::of)
+                        .sorted(Comparator.comparingInt(ClaimView::ordinal).thenComparing(ClaimView::name))
+                        .toList());
+        List<EnsembleSet> sets = answer(objects).stream().map(EnsembleSet::of).toList();
+        CompletableFuture<List<EventView>> events = ask(() -> events(sets, answer(pods), answer(claims)));
+        List<CompletableFuture<PodView>> placed = answer(pods).stream()
+                .map(pod -> ask(() -> withLastLog(withNode(pod))))
+                .toList();
+        Answers answers = answers(sets, answer(pods));
+        return new EnsembleSnapshot(
+                context,
+                namespace,
+                name,
+                clock.instant(),
+                sets.stream().filter(set -> !set.isOfObservers()).findFirst(),
+                sets.stream().filter(EnsembleSet::isOfObservers).findFirst(),
+                placed.stream().map(ParallelRequests::answer).toList(),
+                answer(claims),
+                answer(events),
+                Optional.empty(),
+                Optional.empty(),
+                answers.byPod(),
+                sets.isEmpty() ? Optional.empty() : missingRight(answer(pods), answers),
+                List.of(),
+                Optional.empty());
+    }
+
+    /** Reads the node of a pod that is not ready or does not end, if the user may. */
+    private PodView withNode(PodView pod) {
+        return pod.node()
+                .filter(_ -> !pod.ready() || pod.deleting())
+                .flatMap(node -> ClusterFailure.unlessForbidden(() -> cluster.get("/api/v1/nodes/" + node)))
+                .flatMap(node -> node)
+                .map(pod::on)
+                .orElse(pod);
+    }
+
+    /** Reads the log of a container that may have run out of memory. The snapshot is complete without it. */
+    private PodView withLastLog(PodView pod) {
+        if (pod.outage().isPresent()
+                || pod.last()
+                        .filter(last -> OutOfMemory.mayCause(last.exitCode()))
+                        .isEmpty()) {
+            return pod;
+        }
+        boolean isPrevious = pod.startedAt().isPresent() || pod.waiting().isPresent();
+        String path = "/api/v1/namespaces/%s/pods/%s/log?container=%s&previous=%s&tailLines=%d&limitBytes=%d"
+                .formatted(
+                        namespace,
+                        pod.name(),
+                        MemberContainer.NAME,
+                        isPrevious,
+                        OutOfMemory.MAX_LINES,
+                        LogTail.MOST_BYTES);
+        return answer(ask(() -> pod.withLastLog(cluster.text(path).lines().toList()))
+                .exceptionally(_ -> pod)
+                .completeOnTimeout(pod, LOG_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    /** Only events about objects with a possible problem: all events of a busy namespace are many megabytes. */
+    private List<EventView> events(List<EnsembleSet> sets, List<PodView> pods, List<ClaimView> claims) {
+        boolean isOneMissing =
+                pods.size() < sets.stream().mapToInt(EnsembleSet::replicas).sum();
+        Stream<String> makers = sets.stream().filter(set -> isOneMissing).map(EnsembleSet::name);
+        Stream<String> waiting = pods.stream().filter(pod -> !pod.runs()).map(PodView::name);
+        Stream<String> unbound =
+                claims.stream().filter(claim -> !claim.isBound()).map(ClaimView::name);
+        return Stream.of(makers, waiting, unbound)
+                .flatMap(names -> names)
+                .map(object ->
+                        ask(() -> cluster.list("/api/v1/namespaces/%s/events?fieldSelector=involvedObject.name%%3D%s"
+                                .formatted(namespace, object))))
+                .toList()
+                .stream()
+                .flatMap(asked -> answer(asked).stream())
+                .map(EventView::of)
+                .toList();
+    }
+
+    /** Compares all objects of the ensemble except Secrets, whose contents this program must not show. */
+    private List<ManualEdit> edits(List<Tree> sets, Optional<HelmRelease> release) {
+        return release.filter(HelmRelease::isDeployed).stream()
+                .flatMap(OtherChart::ownObjects)
+                .filter(made -> !made.requiredText("kind").equals("Secret"))
+                .map(made -> ask(() -> edits(made, sets)))
+                .toList()
+                .stream()
+                .flatMap(asked -> answer(asked).stream())
+                .toList();
+    }
+
+    private List<ManualEdit> edits(Tree made, List<Tree> sets) {
+        try {
+            Optional<Tree> known = sets.stream()
+                    .filter(set -> made.requiredText("kind").equals("StatefulSet")
+                            && name(set).equals(name(made)))
+                    .findFirst();
+            return ManualEdit.between(
+                    made, known.or(() -> cluster.get(ApiResource.of(made).path(namespace, name(made)))));
+        } catch (ClusterFailure e) {
+            if (e.kind() == ClusterFailure.Kind.FORBIDDEN) {
+                return List.of(); // without the right to read it, no difference is known
+            }
+            throw e;
+        }
+    }
+
+    private static String name(Tree object) {
+        return object.tree("metadata").requiredText("name");
+    }
+
+    /** Helm's record; also empty if the user may not read Secrets. */
+    public Optional<HelmRelease> release() {
+        return HelmRelease.newestOf(revisions());
+    }
+
+    /** The same without a change that is running or was interrupted. */
+    public Optional<HelmRelease> endedRelease() {
+        return HelmRelease.newestEndedOf(revisions());
+    }
+
+    private List<Tree> revisions() {
+        try {
+            return cluster.list(HelmRelease.path(namespace, name));
+        } catch (ClusterFailure e) {
+            if (e.kind() == ClusterFailure.Kind.FORBIDDEN) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private String of(String path) {
+        return path.formatted(namespace) + "?" + AppLabel.selector(name);
+    }
+
+    /** A budget sets either the minimum of available pods, or the maximum of unavailable ones. */
+    private static Budget budget(Tree budget, int pods) {
+        Tree spec = budget.tree("spec");
+        int minAvailable = spec.text("maxUnavailable")
+                .map(most -> Math.max(0, pods - IntOrPercent.of(most, pods)))
+                .or(() -> spec.text("minAvailable").map(least -> IntOrPercent.of(least, pods)))
+                .orElse(0);
+        return new Budget(minAvailable, budget.tree("status").number("disruptionsAllowed", 0));
+    }
+
+    /**
+     * The members' answers.
+     *
+     * @param refused whether the API server refused a connection to one of them
+     */
+    private record Answers(Map<String, MemberReport> byPod, boolean refused) {}
+
+    /** The missing right because of which members do not answer: their pods are ready, or connections are refused. */
+    private Optional<MissingRight> missingRight(List<PodView> pods, Answers answers) {
+        boolean isOneUnanswered = pods.stream()
+                .anyMatch(pod -> pod.runs() && pod.ready() && !answers.byPod().containsKey(pod.name()));
+        if (answers.refused()) {
+            return PodConnectionRights.missing(cluster, context, namespace, PORT_FORWARD)
+                    .or(() -> Optional.of(PodConnectionRights.all(context, namespace, PORT_FORWARD)));
+        }
+        return isOneUnanswered
+                ? PodConnectionRights.missing(cluster, context, namespace, PORT_FORWARD)
+                : Optional.empty();
+    }
+
+    private Answers answers(List<EnsembleSet> sets, List<PodView> pods) {
+        Map<String, CompletableFuture<Optional<MemberReport>>> asked = new LinkedHashMap<>();
+        pods.stream()
+                .filter(pod -> !sets.isEmpty() && (pod.runs() || isBeingRemoved(pod, sets)))
+                .filter(pod -> pod.outage().filter(NodeOutage::isConfirmed).isEmpty()) // its kubelet opens no tunnel
+                .forEach(pod -> asked.put(
+                        pod.name(), ask(() -> member(pod.name(), sets.getFirst().httpPort()))));
+        Map<String, MemberReport> answers = new LinkedHashMap<>();
+        boolean refused = false;
+        for (Map.Entry<String, CompletableFuture<Optional<MemberReport>>> each : asked.entrySet()) {
+            try {
+                answer(each.getValue()).ifPresent(member -> answers.put(each.getKey(), member));
+            } catch (ClusterFailure e) {
+                if (e.kind() != ClusterFailure.Kind.FORBIDDEN) {
+                    throw e;
+                }
+                refused = true;
+            }
+        }
+        return new Answers(answers, refused);
+    }
+
+    /** Whether a pod is being removed. Its member serves and votes until the leader has removed it. */
+    private static boolean isBeingRemoved(PodView pod, List<EnsembleSet> sets) {
+        return pod.deleting()
+                && pod.startedAt().isPresent()
+                && sets.stream().noneMatch(set -> set.podNames().contains(pod.name()));
+    }
+
+    private Optional<MemberReport> member(String pod, int port) {
+        PodName name = new PodName(namespace, pod);
+        HttpGet.Answer answer = cluster.ask(name, port, MemberReport.PATH, MEMBER_TIMEOUT)
+                .orFromControlPort(controlPort -> cluster.ask(name, controlPort, MemberReport.PATH, MEMBER_TIMEOUT));
+        return MemberReports.read(answer);
+    }
+}

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.MemberExit;
-import io.arkeeper.member.client.UserClients;
 import io.arkeeper.member.testing.MemberProcess;
 import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.member.testing.UserClients;
 import io.arkeeper.testing.Kdc;
 import io.arkeeper.testing.Planted;
 import java.io.IOException;

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
-import io.arkeeper.member.client.UserClients;
 import io.arkeeper.member.config.AuthSettings;
 import io.arkeeper.member.config.AuthSettings.Mode;
 import io.arkeeper.member.config.AuthSettings.Quorum;
@@ -19,6 +18,7 @@ import io.arkeeper.member.server.SuperuserOfThisProcess;
 import io.arkeeper.member.testing.MemberProcess;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.member.testing.UserClients;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.TestAuthority;
@@ -114,9 +114,6 @@ final class MemberAuthIT {
             assertThat(member.control(HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody()), "/write")
                             .body())
                     .startsWith("wrote /arkeeper-trial-");
-            assertThat(UserClients.writeAndRead(member.clients(), users.directory()))
-                    .as("helm test")
-                    .isTrue();
             assertThat(member.control(HttpRequest.newBuilder(), "/api/v1/member")
                             .body())
                     .contains("\"auth\":{\"sasl\":true,\"required\":true,\"quorum\":false}");

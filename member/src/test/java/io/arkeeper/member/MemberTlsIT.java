@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.tls.TlsMaterial;
-import io.arkeeper.member.client.TlsClients;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.TlsSettings;
 import io.arkeeper.member.config.TlsSettings.ClientAuth;
@@ -106,8 +105,6 @@ final class MemberTlsIT {
                 create(zk, "/secret");
                 assertThat(zk.exists("/secret", false)).isNotNull();
             }
-            assertThat(TlsClients.writeAndRead(HOST + ":" + SECURE, secret.directory()))
-                    .isTrue();
             Issued good = authority.issue("app.example");
             assertThat(clientPort(good, authority).handshake("TLSv1.3")).isEqualTo("TLSv1.3");
             assertThat(clientPort(good, authority).handshake("TLSv1.2")).isEqualTo("TLSv1.2");

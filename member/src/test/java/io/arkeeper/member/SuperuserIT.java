@@ -6,19 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.net.httpserver.HttpServer;
-import io.arkeeper.member.client.SuperuserShell;
-import io.arkeeper.member.client.UserClients;
 import io.arkeeper.member.testing.MemberProcess;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.member.testing.UserClients;
 import io.arkeeper.testing.MountedSecret;
-import io.arkeeper.testing.TestAuthority;
 import java.io.IOException;
-import java.io.Writer;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,14 +64,9 @@ final class SuperuserIT {
     }
 
     private MemberProcess member(String properties) throws IOException {
-        return member(Map.of(), properties);
-    }
-
-    private MemberProcess member(Map<String, String> more, String properties) throws IOException {
         MountedSecret users = new MountedSecret(root.resolve("users")).put(Map.of("app", PASSWORD));
-        Map<String, String> environment = new HashMap<>(more);
-        environment.put("ARKEEPER_AUTH_USERS", users.directory().toString());
-        environment.put("ARKEEPER_AUTH_REQUIRED", "true");
+        Map<String, String> environment =
+                Map.of("ARKEEPER_AUTH_USERS", users.directory().toString(), "ARKEEPER_AUTH_REQUIRED", "true");
         return MemberProcess.start(root, environment, Map.of(), properties).awaitReady();
     }
 
@@ -254,50 +243,6 @@ final class SuperuserIT {
     }
 
     @Test
-    @Tag("long")
-    void theShellIsZkCliWithSuchATicket() throws Exception {
-        try (MemberProcess member = member("logLevel=ERROR\n")) {
-            ofApp("/app");
-
-            assertThat(shell("", "set", "/app", "two arguments")).isEqualTo(new Ended(0, "", ""));
-            assertThat(shell("", "get", "/app").out()).isEqualTo("two arguments\n");
-            Ended missing = shell("", "get", "/none");
-            assertThat(missing.exitCode()).isEqualTo(2);
-            assertThat(missing.err()).isEqualTo("Node does not exist: /none\n");
-            Ended unknown = shell("", "got", "/none");
-            assertThat(unknown.exitCode()).isEqualTo(2);
-            assertThat(unknown.err()).endsWith("Command not found: Command not found got\n");
-            Ended several =
-                    shell("get /app\n\n  \nset /app 'three more arguments'\nconnect\nget /app\nconnect other\nquit\n");
-            assertThat(several.exitCode()).isZero();
-            assertThat(several.out()).isEqualTo("two arguments\nthree more arguments\n");
-            assertThat(several.err())
-                    .isEqualTo("this command line stays with zk-0; end it, and name another member to reach that\n");
-            assertThat(member.log()).contains("of the superuser, for jane doe: setData /app: OK");
-        }
-        Ended failed = shell("", "ls", "/");
-        assertThat(failed.exitCode()).isEqualTo(4);
-        assertThat(failed.err())
-                .isEqualTo("error: zk-0 opens no session within 15 s; it does not serve as part of a quorum\n");
-    }
-
-    /** The plaintext port is then for the pod alone, beside one that speaks TLS. */
-    @Test
-    void whereTlsIsOn_theTicketIsForThePlaintextPortOfThePod() throws Exception {
-        TestAuthority authority = new TestAuthority("House");
-        MountedSecret secret = new MountedSecret(root.resolve("tls"))
-                .put(authority.issue("*.zk-headless.test.svc.cluster.local", "localhost"), authority);
-        Map<String, String> environment =
-                Map.of("ARKEEPER_TLS", secret.directory().toString(), "ARKEEPER_TLS_ENABLED", "true");
-        try (MemberProcess member = member(environment, "")) {
-            assertThat(shell("", "create", "/made", "x").exitCode())
-                    .as(member.log())
-                    .isZero();
-            assertThat(member.log()).contains("of the superuser, for jane doe: create /made: OK");
-        }
-    }
-
-    @Test
     void theAuditLogNamesTheAdministrator() throws Exception {
         try (MemberProcess member = member("auditLog=true\n");
                 ZooKeeper session = session(CLIENTS)) {
@@ -331,64 +276,5 @@ final class SuperuserIT {
                     .containsPattern("setAcl /a to .*digest:ann:.*: OK"));
             assertThat(member.log().lines()).noneMatch(line -> line.contains("PLANTED"));
         }
-    }
-
-    @Test
-    void aSessionThatEndsBeforeItsTicketArrivesIsOpenedAgain() throws Exception {
-        HttpServer slow = HttpServer.create(new InetSocketAddress(ADDRESS, 0), 0);
-        try (MemberProcess member = member("")) {
-            slow.createContext("/superuser", exchange -> {
-                try (exchange) {
-                    byte[] body = exchange.getRequestBody().readAllBytes();
-                    HttpResponse<String> ticket = send(
-                            HttpRequest.newBuilder().POST(BodyPublishers.ofByteArray(body)),
-                            "http://%s/superuser".formatted(CONTROL));
-                    await().atMost(DEADLINE).until(() -> member.log().contains("closing session"));
-                    exchange.sendResponseHeaders(ticket.statusCode(), 0);
-                    exchange.getResponseBody().write(ticket.body().getBytes(UTF_8));
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
-            });
-            slow.start();
-
-            assertThat(shellAt(ADDRESS + ":" + slow.getAddress().getPort(), "", "ls", "/"))
-                    .isEqualTo(new Ended(0, "[zookeeper]\n", ""));
-        } finally {
-            slow.stop(0);
-        }
-    }
-
-    private record Ended(int exitCode, String out, String err) {}
-
-    private Ended shell(String typed, String... command) throws IOException, InterruptedException {
-        return shellAt(CONTROL, typed, command);
-    }
-
-    private Ended shellAt(String control, String typed, String... command) throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                SuperuserShell.class.getName(),
-                "jane doe",
-                "zk-0",
-                CLIENTS,
-                control));
-        arguments.addAll(List.of(command));
-        Path out = Files.createTempFile(root, "shell", ".out");
-        Path err = Files.createTempFile(root, "shell", ".err");
-        Process process = new ProcessBuilder(arguments)
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
-        try (Writer input = process.outputWriter(UTF_8)) {
-            input.write(typed);
-        }
-        assertThat(process.waitFor(2 * DEADLINE.toSeconds(), TimeUnit.SECONDS))
-                .as("it ends")
-                .isTrue();
-        return new Ended(process.exitValue(), Files.readString(out), Files.readString(err));
     }
 }

@@ -5,14 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.member.config.AuthSettings;
+import io.arkeeper.member.config.TlsSettings;
+import io.arkeeper.member.config.TlsSettings.ClientAuth;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.MountedSecret;
+import io.arkeeper.testing.TestAuthority;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +46,40 @@ final class WriteAndReadIT {
             try (ZooKeeper client = new ZooKeeper(member.clients(), 10_000, event -> {})) {
                 assertThat(client.getChildren("/", false)).isEqualTo(List.of("zookeeper"));
             }
+        }
+    }
+
+    @Test
+    void whereLoginIsRequired_logsInAsAUserOfTheMountedSecret() throws Exception {
+        TestNames.lead("127.0.77.1");
+        Path users = new MountedSecret(root.resolve("users"))
+                .put(Map.of("app", "correct horse 1", "admin", "battery staple 2\n"))
+                .directory();
+        AuthSettings auth = new AuthSettings(Optional.of(users), Optional.empty(), true, Optional.empty());
+        try (TestMember member = TestMember.start(TestMember.withAuth(TestMember.settings(root, 0, 1), auth))) {
+            member.awaitReady(DEADLINE);
+            ZKClientConfig config = new ZKClientConfig();
+            ClientUser.addTo(config, Map.of("ARKEEPER_AUTH_USERS", users.toString()));
+
+            assertThat(new WriteAndRead(member.clients(), "/a", "value", config).tryFor(DEADLINE))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void whereTlsIsOn_showsTheCertificateOfTheMountedSecret() throws Exception {
+        TestNames.lead("127.0.77.1");
+        TestAuthority authority = new TestAuthority("House");
+        Path secret = new MountedSecret(root.resolve("secret"))
+                .put(authority.issue("*.zk-headless.test.svc.cluster.local", "localhost"), authority)
+                .directory();
+        TlsSettings tls = new TlsSettings(secret, true, false, ClientAuth.NEED, 2281, 8443);
+        try (TestMember member = TestMember.start(TestMember.withTls(TestMember.settings(root, 0, 1), tls))) {
+            member.awaitReady(DEADLINE);
+            ZKClientConfig config = ClientTls.config(Map.of("ARKEEPER_TLS", secret.toString()));
+
+            assertThat(new WriteAndRead(TestNames.host(0) + ":2281", "/a", "value", config).tryFor(DEADLINE))
+                    .isTrue();
         }
     }
 

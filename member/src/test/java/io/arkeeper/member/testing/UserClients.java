@@ -1,13 +1,15 @@
-package io.arkeeper.member.client;
+package io.arkeeper.member.testing;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
+import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.server.auth.DigestLoginModule;
 
 /** Clients that log in by SASL. */
 public final class UserClients {
@@ -21,15 +23,23 @@ public final class UserClients {
     /** @param config what else the client is to do */
     public static ZooKeeper open(String servers, ZKClientConfig config, String user, String password)
             throws IOException {
-        ClientUser.addTo(config, user, password);
+        String login = "client-" + user;
+        AppConfigurationEntry[] entries = {
+            new AppConfigurationEntry(
+                    DigestLoginModule.class.getName(),
+                    LoginModuleControlFlag.REQUIRED,
+                    Map.of("username", user, "password", password))
+        };
+        Configuration others = Configuration.getConfiguration(); // A member in this process keeps its own logins.
+        Configuration.setConfiguration(new Configuration() {
+            @Override
+            public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+                return name.equals(login) ? entries : others.getAppConfigurationEntry(name);
+            }
+        });
+        config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, login);
+        config.setProperty("zookeeper.fips-mode", "false"); // Otherwise the client refuses DIGEST-MD5.
         return new ZooKeeper(servers, 10_000, event -> {}, config);
-    }
-
-    /** What {@code helm test} does where users log in. */
-    public static boolean writeAndRead(String servers, Path users) throws IOException, InterruptedException {
-        ZKClientConfig config = new ZKClientConfig();
-        ClientUser.addTo(config, Map.of("ARKEEPER_AUTH_USERS", users.toString()));
-        return new WriteAndRead(servers, "/test", "x", config).tryFor(Duration.ofSeconds(20));
     }
 
     /** The result of a client's first request. */

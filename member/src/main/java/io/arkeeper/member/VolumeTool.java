@@ -4,6 +4,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.adopt.OldReading;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.database.DatabaseFiles;
 import io.arkeeper.member.database.DatabaseSearch;
 import io.arkeeper.member.disk.DiskFailures;

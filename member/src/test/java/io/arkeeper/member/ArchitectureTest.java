@@ -74,7 +74,10 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.arkeeper.member.lifecycle",
+                        "io.arkeeper.member.start",
+                        "io.arkeeper.member.running",
+                        "io.arkeeper.member.repair",
+                        "io.arkeeper.member.status",
                         "io.arkeeper.member.server",
                         "io.arkeeper.member.disk",
                         "io.arkeeper.member.http")

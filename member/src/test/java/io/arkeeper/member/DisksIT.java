@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.membership.Scale;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.kubernetes.ApiServer;
 import io.arkeeper.member.kubernetes.PodStatusClient;
-import io.arkeeper.member.lifecycle.Member;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;

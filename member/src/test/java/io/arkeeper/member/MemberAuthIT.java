@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.AuthSettings;
 import io.arkeeper.member.config.AuthSettings.Mode;
 import io.arkeeper.member.config.AuthSettings.Quorum;

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.tls.TlsMaterial;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.TlsSettings;
 import io.arkeeper.member.config.TlsSettings.ClientAuth;

@@ -1,6 +1,6 @@
 package io.arkeeper.member.admission;
 
-import io.arkeeper.member.ForwardingSocket;
+import io.arkeeper.member.common.ForwardingSocket;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

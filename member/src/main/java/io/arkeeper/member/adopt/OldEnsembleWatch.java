@@ -6,7 +6,7 @@ import io.arkeeper.core.adopt.OldServer;
 import io.arkeeper.core.adopt.OldServers;
 import io.arkeeper.core.report.OldEnsembleReport;
 import io.arkeeper.core.report.OldState;
-import io.arkeeper.member.Loop;
+import io.arkeeper.member.common.Loop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.arkeeper.member.adopt;
 
 import io.arkeeper.core.adopt.OldServer;
 import io.arkeeper.core.report.OldState;
-import io.arkeeper.member.Loop;
+import io.arkeeper.member.common.Loop;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.arkeeper.member.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.InvalidSetting;
-import io.arkeeper.member.MountedVolume;
+import io.arkeeper.member.config.MountedVolume;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

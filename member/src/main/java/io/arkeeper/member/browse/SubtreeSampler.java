@@ -1,6 +1,6 @@
 package io.arkeeper.member.browse;
 
-import io.arkeeper.member.Loop;
+import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.server.StoredTree;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.arkeeper.member.chroot;
 
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.chroot.Chroot;
-import io.arkeeper.member.Loop;
+import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.server.PathMaker;
 import io.arkeeper.member.server.RefusedRequest;
 import java.time.Duration;

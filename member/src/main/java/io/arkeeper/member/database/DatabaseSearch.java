@@ -2,7 +2,7 @@ package io.arkeeper.member.database;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

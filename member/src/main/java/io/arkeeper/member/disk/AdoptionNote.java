@@ -9,7 +9,7 @@ import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.SwitchOrder;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;

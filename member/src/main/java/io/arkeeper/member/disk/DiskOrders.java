@@ -1,7 +1,7 @@
 package io.arkeeper.member.disk;
 
 import io.arkeeper.core.MemberExit;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.arkeeper.member.disk;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

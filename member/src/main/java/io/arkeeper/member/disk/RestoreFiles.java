@@ -4,7 +4,7 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

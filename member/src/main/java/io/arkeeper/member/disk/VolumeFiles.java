@@ -3,7 +3,7 @@ package io.arkeeper.member.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.MemberExit;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package io.arkeeper.member.disk;
 
 import io.arkeeper.core.MemberExit;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.database.DatabaseFiles;
 import io.arkeeper.member.database.DatabaseSearch;
 import io.arkeeper.member.database.FirstSnapshot;

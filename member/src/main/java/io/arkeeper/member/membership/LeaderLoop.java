@@ -12,7 +12,7 @@ import io.arkeeper.core.membership.MembershipStep.Settled;
 import io.arkeeper.core.membership.MembershipStep.Wait;
 import io.arkeeper.core.membership.Presence;
 import io.arkeeper.core.membership.WantedConfiguration;
-import io.arkeeper.member.Loop;
+import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.peers.PeerReport;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.LeaderView;

@@ -1,7 +1,7 @@
 package io.arkeeper.member.membership;
 
 import io.arkeeper.core.MemberId;
-import io.arkeeper.member.Loop;
+import io.arkeeper.member.common.Loop;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;

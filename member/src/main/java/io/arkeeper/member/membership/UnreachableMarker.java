@@ -3,7 +3,7 @@ package io.arkeeper.member.membership;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
-import io.arkeeper.member.Loop;
+import io.arkeeper.member.common.Loop;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;

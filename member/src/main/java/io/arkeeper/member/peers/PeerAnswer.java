@@ -11,7 +11,7 @@ import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.core.membership.Compatibility;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.tls.TlsState;
-import io.arkeeper.member.Versions;
+import io.arkeeper.member.common.Versions;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.tls.TlsMaterial;
-import io.arkeeper.member.MountedVolume;
+import io.arkeeper.member.config.MountedVolume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.arkeeper.member.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.MemberExit;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;

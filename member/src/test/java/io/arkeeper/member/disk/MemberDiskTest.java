@@ -14,7 +14,7 @@ import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.DiskFinding;
 import io.arkeeper.core.disk.LogVolume;
 import io.arkeeper.core.forming.NewEnsemble;
-import io.arkeeper.member.MemberFailure;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.arkeeper.member.backup.store;
 
-import io.arkeeper.member.ForwardingSocket;
+import io.arkeeper.member.common.ForwardingSocket;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

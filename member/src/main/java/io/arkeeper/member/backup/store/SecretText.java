@@ -1,6 +1,6 @@
 package io.arkeeper.member.backup.store;
 
-import io.arkeeper.member.MountedVolume;
+import io.arkeeper.member.config.MountedVolume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.Loop;
+import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.failover.Heartbeat;
 import io.arkeeper.member.failover.LeaderInput;
 import io.arkeeper.member.failover.Renewal;

@@ -1,0 +1,151 @@
+package io.arkeeper.member.auth;
+
+import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.InvalidSettings;
+import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.auth.Passwords;
+import io.arkeeper.member.common.Loop;
+import io.arkeeper.member.common.MemberFailure;
+import io.arkeeper.member.config.AuthSettings;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How clients and members authenticate to a running member: reloads users and keys. */
+public final class MemberAuth implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberAuth.class);
+
+    private static final String KRB5_CONF = "java.security.krb5.conf";
+    private static final Duration LOOK = Duration.ofSeconds(1); // kubelet itself takes up to a minute
+    private static final Duration ASK = Duration.ofMinutes(5);
+
+    private final AuthSettings settings;
+    private final Logins logins;
+    private final Loop looking = new Loop("users", LOOK, this::look);
+    private final Optional<Loop> asking;
+    private volatile Optional<String> kdcProblem = Optional.empty();
+
+    private MemberAuth(AuthSettings settings, Logins logins) {
+        this.settings = settings;
+        this.logins = logins;
+        this.asking = settings.kerberos().map(KdcCheck::new).map(kdc -> new Loop("kdc", ASK, () -> ask(kdc)));
+    }
+
+    /**
+     * Reads what is mounted.
+     *
+     * @throws MemberFailure if it cannot be used
+     */
+    public static MemberAuth open(AuthSettings settings) {
+        settings.kerberos()
+                .ifPresent(kerberos ->
+                        System.setProperty(KRB5_CONF, kerberos.krb5Conf().toString()));
+        Optional<Reloadable<Passwords>> users =
+                settings.users().map(path -> usable("users in " + path, path, Users::ofClients));
+        Optional<Reloadable<ServiceKeys>> keys = settings.kerberos()
+                .map(kerberos ->
+                        usable("keytab", kerberos, found -> ServiceKeys.of(found.keytab(), found.principal())));
+        Optional<Logins.Members> members = settings.quorum()
+                .map(quorum -> new Logins.Members(
+                        quorum.user(),
+                        usable(
+                                "users of members in " + quorum.users(),
+                                quorum,
+                                found -> Users.ofMembers(found.users(), found.user()))));
+        return new MemberAuth(settings, new Logins(users, keys, members));
+    }
+
+    private static <S, T> T usable(String what, S source, Function<S, T> open) {
+        try {
+            return open.apply(source);
+        } catch (InvalidSettings e) {
+            throw unusable(what, String.join("; and ", e.problems()));
+        } catch (InvalidSetting e) {
+            throw unusable(what, e.getMessage());
+        }
+    }
+
+    private static MemberFailure unusable(String what, String why) {
+        return new MemberFailure(MemberExit.BAD_CONFIGURATION, "the %s cannot be used: %s".formatted(what, why));
+    }
+
+    public void start() {
+        if (!logins.equals(Logins.NONE)) {
+            looking.start();
+        }
+        asking.ifPresent(Loop::start);
+    }
+
+    private void look() {
+        fresh().forEach(Reloadable::look);
+    }
+
+    private void ask(KdcCheck kdc) {
+        Optional<String> answer = kdc.problem();
+        if (!answer.equals(kdcProblem)) {
+            kdcProblem = answer;
+            answer.ifPresentOrElse(
+                    problem -> LOG.error("Kerberos: {}", problem),
+                    () -> LOG.info("Kerberos: the KDC knows this member"));
+        }
+    }
+
+    private Collection<Reloadable<?>> fresh() {
+        return Stream.<Optional<? extends Reloadable<?>>>of(
+                        logins.users(), logins.kerberos(), logins.members().map(Logins.Members::users))
+                .<Reloadable<?>>flatMap(Optional::stream)
+                .toList();
+    }
+
+    public AuthSettings settings() {
+        return settings;
+    }
+
+    public Logins logins() {
+        return logins;
+    }
+
+    /** The names with which clients can log in by SASL. Empty with Kerberos, where only the KDC knows them. */
+    public Optional<List<String>> saslUsers() {
+        return logins.kerberos().isPresent()
+                ? Optional.empty()
+                : Optional.of(logins.users()
+                        .map(users -> List.copyOf(users.get().byUser().keySet()))
+                        .orElse(List.of()));
+    }
+
+    /** Why new users or keys are refused, or why clients are. */
+    public List<String> warnings() {
+        return Stream.concat(
+                        fresh().stream()
+                                .flatMap(each -> each
+                                        .problem()
+                                        .map(problem -> "the new %s are refused, the old ones stay in use: %s"
+                                                .formatted(each.what(), problem))
+                                        .stream()),
+                        kdcProblem.stream())
+                .toList();
+    }
+
+    /** How often new users or keys were adopted since the start. */
+    public long adopted() {
+        return fresh().stream().mapToLong(Reloadable::adopted).sum();
+    }
+
+    /** How often new ones were refused. */
+    public long refused() {
+        return fresh().stream().mapToLong(Reloadable::refused).sum();
+    }
+
+    @Override
+    public void close() {
+        looking.close();
+        asking.ifPresent(Loop::close);
+    }
+}

@@ -1,0 +1,89 @@
+package io.arkeeper.member.repair;
+
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Role;
+import io.arkeeper.core.Topology;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.disk.DiskFinding;
+import io.arkeeper.core.forming.Forming;
+import io.arkeeper.core.forming.PeerStatement;
+import io.arkeeper.member.disk.DiskOrder;
+import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.peers.PeerQuestions;
+import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the resync or recovery that {@link Repair} accepted before the restart, unless it is outdated. */
+public final class OrderExecution {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OrderExecution.class);
+
+    private static final Duration ORDER_LIFETIME = Duration.ofHours(1); // a node may take that long to come back
+
+    private final MemberIdentity self;
+    private final MemberDisk disk;
+    private final CurrentStatus status;
+    private final Supplier<Topology> topology;
+    private final PeerQuestions questions;
+
+    public OrderExecution(
+            MemberIdentity self,
+            MemberDisk disk,
+            CurrentStatus status,
+            Supplier<Topology> topology,
+            PeerQuestions questions) {
+        this.self = self;
+        this.disk = disk;
+        this.status = status;
+        this.topology = topology;
+        this.questions = questions;
+    }
+
+    public void carryOut(DiskOrder order, DiskFinding found) {
+        if (order.at().plus(ORDER_LIFETIME).isBefore(Instant.now())) {
+            LOG.warn("ignores the order given at {}, which may be outdated; run the command again", order.at());
+            disk.orders().forget();
+            return;
+        }
+        switch (order) {
+            case DiskOrder.Resync resync -> resync();
+            case DiskOrder.Reform reform -> reform(reform, found);
+        }
+    }
+
+    private void resync() {
+        status.enter(MemberState.CHECKING_DISK, "moves its data aside for a resync");
+        disk.repair().resync(self);
+        LOG.info("moved its data aside; the leader will send a full copy");
+    }
+
+    private void reform(DiskOrder.Reform order, DiskFinding found) {
+        EnsembleConfig alone = EnsembleConfig.of(
+                Zxid.endOf(order.epoch()), List.of(topology.get().seat(self.id(), Role.VOTER)));
+        boolean begun = found.config().equals(Optional.of(alone));
+        if (!begun && anotherServes(found)) {
+            LOG.warn("does not form the ensemble again, because another member serves now");
+            disk.orders().forget();
+            return;
+        }
+        status.enter(MemberState.CHECKING_DISK, "copies its database before it forms the ensemble again");
+        disk.repair().reform(self, order, alone);
+        LOG.info(
+                "forms the ensemble again from its own disk, as the only voter of configuration 0x{}",
+                alone.versionText());
+    }
+
+    /** A member that serves now has a quorum, so what was decided without one no longer applies. */
+    private boolean anotherServes(DiskFinding found) {
+        return questions.ask(Forming.concerned(found, topology.get())).values().stream()
+                .anyMatch(PeerStatement::serves);
+    }
+}

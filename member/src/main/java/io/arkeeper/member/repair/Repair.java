@@ -1,0 +1,245 @@
+package io.arkeeper.member.repair;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.Cause;
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberId;
+import io.arkeeper.core.Verdict;
+import io.arkeeper.core.database.DatabaseState;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.forming.PeerStatement;
+import io.arkeeper.core.forming.PeerStatement.Answered;
+import io.arkeeper.core.forming.PeerStatement.Silent;
+import io.arkeeper.core.recovery.Resync;
+import io.arkeeper.core.report.AdoptionPhase;
+import io.arkeeper.core.report.AdoptionReport;
+import io.arkeeper.core.report.ApplyFailure;
+import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.member.Member;
+import io.arkeeper.member.adopt.MemberAdoption;
+import io.arkeeper.member.common.Versions;
+import io.arkeeper.member.database.DatabaseFiles;
+import io.arkeeper.member.database.DatabaseReport;
+import io.arkeeper.member.disk.DatabaseCopies;
+import io.arkeeper.member.disk.DiskOrder;
+import io.arkeeper.member.disk.DiskPaths;
+import io.arkeeper.member.peers.PeerReport;
+import io.arkeeper.member.server.ServerView;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Accepts orders for the member's volume. They are stored and carried out at the next start, before anything else. The
+ * member first checks its peers and its volume again, because what the command saw may be outdated.
+ */
+public final class Repair {
+
+    private static final Verdict ADOPTING =
+            Verdict.no("it takes over an old ensemble; continue with 'arkeeper adopt', or add --abort to that");
+
+    private final Member member;
+
+    public Repair(Member member) {
+        this.member = member;
+    }
+
+    /** The state of the database on its volume. Reads all of it. */
+    public Map<String, Object> disk() throws IOException {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", member.settings().identity().podName());
+        member.status().config().ifPresent(config -> {
+            fields.put("configVersion", Zxid.text(config.version()));
+            fields.put("config", config.lines());
+        });
+        Optional<DatabaseState> state = state();
+        if (state.isPresent()) {
+            fields.putAll(new DatabaseReport(state.get()).fields());
+        }
+        return fields;
+    }
+
+    private Optional<DatabaseState> state() throws IOException {
+        if (member.disk().isEmpty()) {
+            return Optional.empty();
+        }
+        DiskPaths paths = member.disk().get().paths();
+        return Optional.of(new DatabaseFiles(paths.snapshots(), paths.logs()).read());
+    }
+
+    /** @param inFavourOf the pod from which the ensemble is formed again; empty while there is a quorum */
+    public Verdict resync(String inFavourOf) {
+        if (member.disk().isEmpty()) {
+            return notCheckedYet();
+        }
+        SortedMap<MemberId, PeerReport> peers = member.reports();
+        Verdict verdict = adoption()
+                .map(report -> inFavourOf.isEmpty()
+                                && report.phase() == AdoptionPhase.FOLLOWING
+                                && report.old().hasLeader()
+                        ? Verdict.yes("moves its data aside, and copies them from the old leader again")
+                        : ADOPTING)
+                .orElseGet(() -> inFavourOf.isEmpty() ? withQuorum(peers) : withoutQuorum(inFavourOf, peers));
+        return verdict.yes()
+                ? tooManyCopies().orElseGet(() -> {
+                    member.disk()
+                            .get()
+                            .orders()
+                            .give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
+                    return verdict;
+                })
+                : verdict;
+    }
+
+    private Optional<Verdict> tooManyCopies() {
+        return member.disk().map(disk -> disk.copies().mayAdd()).filter(room -> !room.yes());
+    }
+
+    /** The copies of earlier data on its volumes, and why it would refuse another. */
+    public Map<String, Object> copies() throws IOException {
+        List<DatabaseCopies.Copy> copies =
+                member.disk().isPresent() ? member.disk().get().copies().list() : List.of();
+        return new FieldWriter()
+                .put("copies", copies.stream().map(Repair::fields).toList())
+                .putIfKnown("refusal", tooManyCopies().map(Verdict::reason))
+                .toMap();
+    }
+
+    private static Map<String, Object> fields(DatabaseCopies.Copy copy) {
+        return new FieldWriter()
+                .put("name", copy.name())
+                .put("at", copy.at().truncatedTo(ChronoUnit.SECONDS).toString())
+                .put("bytes", copy.bytes())
+                .put("folders", copy.folders().stream().map(Path::toString).toList())
+                .toMap();
+    }
+
+    private Optional<AdoptionReport> adoption() {
+        return member.adoption().map(MemberAdoption::report).filter(AdoptionReport::isPending);
+    }
+
+    private static Verdict notCheckedYet() {
+        return Verdict.no("it has not checked its volume yet; try again");
+    }
+
+    private Verdict withQuorum(SortedMap<MemberId, PeerReport> peers) {
+        Map<MemberId, MemberId> serving = new TreeMap<>();
+        peers.forEach((id, peer) ->
+                peer.leader().filter(leader -> peer.statement().serves()).ifPresent(leader -> serving.put(id, leader)));
+        Optional<EnsembleConfig> known = peers.values().stream()
+                .map(PeerReport::statement)
+                .filter(PeerStatement::serves)
+                .flatMap(statement -> ((Answered) statement).config().stream())
+                .max(Comparator.comparingLong(EnsembleConfig::version));
+        boolean leads = member.status()
+                .server()
+                .filter(server -> server.serving() && server.role().equals("leader"))
+                .isPresent();
+        Verdict verdict = Resync.judge(member.settings().identity().id(), known, serving, leads);
+        String silence = silence(peers);
+        return verdict.yes() || leads || silence.isEmpty()
+                ? verdict
+                : Verdict.no("%s (%s)".formatted(verdict.reason(), silence));
+    }
+
+    private String silence(SortedMap<MemberId, PeerReport> peers) {
+        return peers.entrySet().stream()
+                .filter(peer -> !peer.getValue().statement().serves())
+                .map(peer -> "%s: %s"
+                        .formatted(
+                                member.settings().identity().podName(peer.getKey()),
+                                peer.getValue().statement() instanceof Silent silent
+                                        ? silent.reason()
+                                        : "it does not serve"))
+                .collect(Collectors.joining("; "));
+    }
+
+    private Verdict withoutQuorum(String inFavourOf, SortedMap<MemberId, PeerReport> peers) {
+        return servingMember(peers)
+                .orElseGet(() -> Verdict.yes("moves its data aside, and syncs from %s".formatted(inFavourOf)));
+    }
+
+    private Optional<Verdict> servingMember(SortedMap<MemberId, PeerReport> peers) {
+        if (member.status().server().filter(ServerView::serving).isPresent()) {
+            return Optional.of(Verdict.no("it serves as part of a quorum, so there is nothing to recover"));
+        }
+        return peers.entrySet().stream()
+                .filter(peer -> peer.getValue().statement().serves())
+                .findFirst()
+                .map(peer -> Verdict.no("%s serves as part of a quorum, so there is nothing to recover"
+                        .formatted(member.settings().identity().podName(peer.getKey()))));
+    }
+
+    /** @param body JSON: {@code id}, {@code epoch}, and as the operator saw them {@code restorable} and how many transactions to {@code skip} */
+    public Verdict recover(String body) throws IOException {
+        Map<String, Object> fields;
+        try {
+            fields = JSON.std.mapFrom(body);
+        } catch (IOException e) {
+            return Verdict.no("the order is not JSON (%s); run 'arkeeper recover'".formatted(e.getMessage()));
+        }
+        if (!(fields.get("id") instanceof String id)
+                || !(fields.get("epoch") instanceof Number epoch)
+                || !(fields.get("restorable") instanceof String restorable)) {
+            return Verdict.no("the order lacks id, epoch or restorable; run 'arkeeper recover'");
+        }
+        if (member.disk().isEmpty()) {
+            return notCheckedYet();
+        }
+        List<Long> skipped = member.applyFailure()
+                .filter(_ -> member.status().cause() == Cause.TRANSACTION_FAILED)
+                .map(ApplyFailure::zxids)
+                .orElse(List.of());
+        if (!fields.getOrDefault("skip", 0).equals(skipped.size())) {
+            return Verdict.no(
+                    "it cannot apply %d of its transactions, which the order does not skip; run 'arkeeper recover' of version %s"
+                            .formatted(skipped.size(), Versions.arkeeper()));
+        }
+        return adoption()
+                .map(_ -> ADOPTING)
+                .or(() -> servingMember(member.reports()))
+                .or(() -> otherData(restorable))
+                .or(this::tooManyCopies)
+                .or(this::missingSpace)
+                .orElseGet(() -> {
+                    member.disk()
+                            .get()
+                            .orders()
+                            .give(new DiskOrder.Reform(id, Instant.now(), epoch.longValue(), skipped));
+                    return Verdict.yes("copies its database, then forms the ensemble again");
+                });
+    }
+
+    private Optional<Verdict> otherData(String expected) {
+        try {
+            Optional<DatabaseState> state = state();
+            String found = Zxid.text(state.map(DatabaseState::restorable).orElse(-1L));
+            boolean same = state.filter(DatabaseState::starts).isPresent() && found.equals(expected);
+            return same
+                    ? Optional.empty()
+                    : Optional.of(Verdict.no("its data reaches %s, expected %s; run 'arkeeper recover' again"
+                            .formatted(found, expected)));
+        } catch (IOException e) {
+            return Optional.of(Verdict.no("its volume cannot be read (%s); see the node's log".formatted(e)));
+        }
+    }
+
+    private Optional<Verdict> missingSpace() {
+        long needed = member.disk().get().repair().backupSize();
+        long free = member.disk().get().space().usage().freeBytes();
+        return free > needed
+                ? Optional.empty()
+                : Optional.of(Verdict.no("the copy of its database takes %d bytes and %d are free; enlarge the volume"
+                        .formatted(needed, free)));
+    }
+}

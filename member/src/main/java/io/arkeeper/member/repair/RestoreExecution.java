@@ -1,0 +1,100 @@
+package io.arkeeper.member.repair;
+
+import io.arkeeper.core.Cause;
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberId;
+import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Obstacle;
+import io.arkeeper.core.Role;
+import io.arkeeper.core.Topology;
+import io.arkeeper.core.Verdict;
+import io.arkeeper.core.backup.RestoreStart;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.disk.DiskContent;
+import io.arkeeper.core.disk.DiskFinding;
+import io.arkeeper.core.forming.PeerStatement;
+import io.arkeeper.member.disk.DiskOrder;
+import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.disk.RestoreFiles;
+import io.arkeeper.member.disk.RestoreOrder;
+import io.arkeeper.member.peers.PeerQuestions;
+import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberState;
+import io.arkeeper.member.status.StopRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out at the start what {@link RestoreRequests} has begun, and waits as {@link RestoreStart} says. */
+public record RestoreExecution(
+        MemberIdentity self,
+        MemberDisk disk,
+        CurrentStatus status,
+        StopRequest stop,
+        Supplier<Topology> topology,
+        PeerQuestions questions) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreExecution.class);
+    private static final Duration ASK = Duration.ofMillis(200);
+
+    /** What the volume holds afterwards. */
+    public DiskFinding carryOut(DiskFinding before) {
+        RestoreFiles files = new RestoreFiles(disk.paths());
+        Optional<RestoreOrder> begun = files.begun();
+        if (begun.isEmpty() || stop.isGiven()) {
+            return before;
+        }
+        RestoreOrder order = begun.get();
+        boolean isSource = order.source().equals(self.id());
+        if (!isSource || !files.isInstalled()) {
+            setAside(before, order);
+        }
+        if (isSource) {
+            files.install(
+                    self,
+                    order.ensemble(),
+                    EnsembleConfig.of(
+                            Zxid.endOf(order.epoch()), List.of(topology.get().seat(self.id(), Role.VOTER))));
+        }
+        DiskFinding found = disk.survey().find();
+        status.update(now -> now.holding(found));
+        await(order, isSource);
+        if (!stop.isGiven() && files.begun().equals(begun)) {
+            files.finish();
+        }
+        return found;
+    }
+
+    /** Not a second time, after an interruption. */
+    private void setAside(DiskFinding found, RestoreOrder order) {
+        if (found.content() != DiskContent.AWAITING_SYNC || found.config().isPresent()) {
+            disk.orders().give(new DiskOrder.Resync(order.ensemble().value(), Instant.now()));
+            disk.repair().resync(self);
+            disk.prepare();
+            LOG.info("moved its data aside for the restore of ensemble {}", order.ensemble());
+        }
+    }
+
+    private void await(RestoreOrder order, boolean isSource) {
+        while (!stop.isGiven()) {
+            Set<MemberId> asked = new TreeSet<>(order.voters());
+            asked.addAll(topology.get().wanted());
+            Map<MemberId, PeerStatement> peers = questions.ask(asked);
+            Verdict start = isSource
+                    ? RestoreStart.ofRestored(self, order.voters(), peers)
+                    : RestoreStart.ofOther(order.ensemble(), peers);
+            if (start.yes()) {
+                return;
+            }
+            status.enter(MemberState.ASKING_PEERS, new Obstacle(Cause.RESTORING, start.reason()));
+            stop.pause(ASK);
+        }
+    }
+}

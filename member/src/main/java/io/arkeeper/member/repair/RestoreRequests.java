@@ -1,0 +1,144 @@
+package io.arkeeper.member.repair;
+
+import io.arkeeper.core.HostAndPort;
+import io.arkeeper.core.Verdict;
+import io.arkeeper.core.backup.RestoreStart;
+import io.arkeeper.member.Member;
+import io.arkeeper.member.backup.ReplayMemory;
+import io.arkeeper.member.common.Loop;
+import io.arkeeper.member.config.BindAddresses;
+import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.disk.DiskPaths;
+import io.arkeeper.member.disk.RestoreFiles;
+import io.arkeeper.member.disk.RestoreOrder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Accepts the order for a restore. The command gives it to all other members first, which only watch the source. The
+ * order to the source is the one step that decides: without it nothing changes, after it the members need no command.
+ */
+public final class RestoreRequests implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreRequests.class);
+    private static final int QUICK_QUESTIONS = 600; // two minutes; after that the command was probably interrupted
+
+    private final Member member;
+    private final Runnable restart;
+    private final RestoreFiles files;
+    private final AtomicInteger asked = new AtomicInteger();
+    private Optional<Loop> watching = Optional.empty();
+
+    /** @param restart returns at once */
+    public RestoreRequests(Member member, Runnable restart) {
+        this.member = member;
+        this.restart = restart;
+        this.files = new RestoreFiles(
+                new DiskPaths(member.settings().data(), member.settings().txnLog()));
+    }
+
+    /** Watches the source, if the volume has an order. */
+    public synchronized void watch() {
+        asked.set(0);
+        if (watching.isEmpty() && files.expected().isPresent()) {
+            watching = Optional.of(new Loop(
+                    "restore-watch",
+                    () -> Duration.ofMillis(asked.incrementAndGet() < QUICK_QUESTIONS ? 200 : 10_000),
+                    this::look));
+            watching.get().start();
+        }
+    }
+
+    private void look() {
+        files.expected()
+                .filter(_ -> member.status().content().isPresent())
+                .filter(order -> member.reports().values().stream()
+                        .anyMatch(peer -> RestoreStart.belongsTo(order.ensemble(), peer.statement())))
+                .ifPresent(this::follow);
+    }
+
+    private synchronized void follow(RestoreOrder order) {
+        if (!files.expected().equals(Optional.of(order))) {
+            return;
+        }
+        if (member.status().ensemble().equals(Optional.of(order.ensemble()))) {
+            files.forget(); // it was down, and has joined like any member with outdated data
+        } else {
+            begin(order);
+        }
+    }
+
+    /** @param body a {@link RestoreOrder} */
+    public synchronized Verdict order(String body) {
+        if (member.status().content().isEmpty()) {
+            return Verdict.no("it has not checked its volume yet");
+        }
+        Verdict room = member.disk().orElseThrow().copies().mayAdd();
+        if (!room.yes()) {
+            return room;
+        }
+        try {
+            RestoreOrder order = RestoreOrder.parse(body);
+            if (!order.source().equals(member.settings().identity().id())) {
+                files.expect(order);
+                watch();
+                return Verdict.yes("follows once the restore has begun");
+            }
+            if (!files.accept(order)) {
+                return Verdict.no(
+                        "its volume has no replayed backup for this order, perhaps because of another restore");
+            }
+            begin(order);
+            return Verdict.yes("restarts with the restored data");
+        } catch (IOException e) {
+            return Verdict.no("the order cannot be stored (%s)".formatted(e.getMessage()));
+        }
+    }
+
+    private void begin(RestoreOrder order) {
+        files.begin(order);
+        LOG.warn("restarts for a restore, after which it belongs to ensemble {}", order.ensemble());
+        restart.run();
+    }
+
+    /** Deletes a replayed backup that was not confirmed. */
+    public void discard() throws IOException {
+        files.discard();
+    }
+
+    /** What the program that reads backups needs to know of this member. It holds no secret. */
+    public Map<String, Object> programContext() throws IOException {
+        MemberSettings settings = member.settings();
+        BindAddresses ports = new BindAddresses(settings);
+        String host = ports.loopback(0).getAddress().getHostAddress();
+        List<String> ensembles = new ArrayList<>(member.predecessors());
+        member.status().ensemble().ifPresent(own -> ensembles.add(own.value()));
+        return Map.of(
+                "settings",
+                settings.backup().variables(),
+                "heapBytes",
+                ReplayMemory.available(),
+                "requestBytes",
+                settings.zooCfg().limits().requestBytes(),
+                "volume",
+                settings.data().toString(),
+                "ensembles",
+                ensembles,
+                "client",
+                HostAndPort.text(host, ports.clients().getPort()),
+                "control",
+                HostAndPort.text(host, settings.topology().ports().control()));
+    }
+
+    @Override
+    public synchronized void close() {
+        watching.ifPresent(Loop::close);
+    }
+}

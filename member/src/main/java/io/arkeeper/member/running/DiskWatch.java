@@ -1,0 +1,58 @@
+package io.arkeeper.member.running;
+
+import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.member.common.Loop;
+import io.arkeeper.member.status.CurrentStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks every second how much space the volumes have, and warns early.
+ *
+ * <p>It has a thread of its own, so that a hanging disk does not look like a hanging server.
+ */
+public final class DiskWatch implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private final Supplier<List<DiskSpace>> volumes;
+    private final CurrentStatus status;
+    private final Consumer<DiskSpace> whenFull;
+    private final Loop looking = new Loop("disk-watch", LOOK, this::look);
+
+    /**
+     * @param volumes returns the space of each of them
+     * @param whenFull is told at every check of a volume on which the member cannot continue
+     */
+    public DiskWatch(Supplier<List<DiskSpace>> volumes, CurrentStatus status, Consumer<DiskSpace> whenFull) {
+        this.volumes = volumes;
+        this.status = status;
+        this.whenFull = whenFull;
+    }
+
+    public void start() {
+        looking.start();
+    }
+
+    void look() {
+        List<DiskSpace> spaces = volumes.get();
+        Optional<DiskSpace> low = spaces.stream().filter(DiskSpace::isLow).findFirst();
+        if (low.isPresent() && status.get().alarm().isEmpty()) {
+            LOG.warn(low.get().warning());
+        }
+        status.update(now -> now.alarming(low.map(DiskSpace::alarm)));
+        spaces.stream().filter(DiskSpace::isFull).findFirst().ifPresent(whenFull);
+    }
+
+    @Override
+    public void close() {
+        looking.close();
+    }
+}

@@ -1,0 +1,161 @@
+package io.arkeeper.member.running;
+
+import io.arkeeper.core.Cause;
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberId;
+import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Obstacle;
+import io.arkeeper.core.Topology;
+import io.arkeeper.core.disk.DiskContent;
+import io.arkeeper.core.disk.DiskFinding;
+import io.arkeeper.core.forming.ElectionOutlook;
+import io.arkeeper.core.forming.Forming;
+import io.arkeeper.core.forming.PeerStatement;
+import io.arkeeper.core.identity.SameEnsembleCheck;
+import io.arkeeper.core.identity.SameEnsembleDecision;
+import io.arkeeper.core.identity.SameEnsembleDecision.Start;
+import io.arkeeper.member.common.Loop;
+import io.arkeeper.member.peers.PeerQuestions;
+import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.server.ServerView;
+import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberState;
+import io.arkeeper.member.status.MemberStatus;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Checks the embedded server five times a second, more often before it serves, and updates the member's status.
+ *
+ * <p>It uses threads of its own because the server's locks may be held while a name server does not answer; probes read
+ * the last status and never wait.
+ */
+public final class ServerWatch implements AutoCloseable {
+
+    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration LOOK_BEFORE = Duration.ofMillis(20); // until it serves, because clients wait for that
+    private static final Obstacle ELECTION = new Obstacle(Cause.ELECTING, "looking for a leader");
+    private static final Duration ASK_PEERS = Duration.ofSeconds(2); // only while there is no leader
+
+    private final MemberIdentity self;
+    private final EmbeddedServer server;
+    private final EnsembleIdRecorder notes;
+    private final CurrentStatus status;
+    private final Supplier<Topology> topology;
+    private final PeerQuestions questions;
+    private final Supplier<Optional<Obstacle>> adopting;
+    private final Consumer<String> whenForeign;
+    private final Loop looking = new Loop("server-watch", this::pause, this::look);
+    private final Loop explaining = new Loop("election-outlook", ASK_PEERS, this::explain);
+    private volatile boolean served;
+    private volatile boolean serving;
+    private volatile Obstacle outlook = ELECTION;
+
+    /**
+     * @param adopting what the member does while it takes over an old ensemble
+     * @param whenForeign is told why the member must stop electing: the others belong to another ensemble
+     */
+    public ServerWatch(
+            MemberIdentity self,
+            EmbeddedServer server,
+            EnsembleIdRecorder notes,
+            CurrentStatus status,
+            Supplier<Topology> topology,
+            PeerQuestions questions,
+            Supplier<Optional<Obstacle>> adopting,
+            Consumer<String> whenForeign) {
+        this.self = self;
+        this.server = server;
+        this.notes = notes;
+        this.status = status;
+        this.topology = topology;
+        this.questions = questions;
+        this.adopting = adopting;
+        this.whenForeign = whenForeign;
+    }
+
+    public void start() {
+        looking.start();
+        explaining.start();
+    }
+
+    private Duration pause() {
+        return served ? LOOK : LOOK_BEFORE;
+    }
+
+    private void look() {
+        Optional<ServerView> view = server.view();
+        if (view.isEmpty()) {
+            return; // still loading its database
+        }
+        serving = view.get().serving();
+        if (serving && !served) {
+            notes.serves(); // may fail, and is tried again then
+            served = true;
+        }
+        Optional<Obstacle> activity = adopting.get();
+        if (activity.isPresent()) {
+            status.enter(MemberState.RUNNING, activity.get());
+        } else if (serving) {
+            status.enter(MemberState.RUNNING, sentence(view.get()) + difference(view.get()));
+        } else {
+            status.enter(MemberState.RUNNING, outlook);
+        }
+        status.update(now -> now.observing(view, System.nanoTime()));
+    }
+
+    private String sentence(ServerView view) {
+        String epoch = view.epoch().isPresent() ? " in epoch " + view.epoch().getAsLong() : "";
+        if (view.role().equals("leader")) {
+            int voters = view.config().voters().size();
+            return "leads %d %s%s".formatted(voters, voters == 1 ? "voter" : "voters", epoch);
+        }
+        String leader = view.leader().map(self::podName).orElse("a leader");
+        if (view.role().equals("observer")) {
+            return "observes %s%s, without a vote".formatted(leader, epoch);
+        }
+        return view.config().isVoter(self.id())
+                ? "follows %s as voter%s".formatted(leader, epoch)
+                : "follows %s%s, without a vote: it is not in the configuration yet".formatted(leader, epoch);
+    }
+
+    private String difference(ServerView view) {
+        if (view.differsSince().isEmpty()) {
+            return "";
+        }
+        String zxid = Long.toHexString(view.differsSince().getAsLong());
+        return "; since transaction 0x%s its data differ from the leader's".formatted(zxid)
+                + ": if no other member says so, run 'arkeeper member resync %s'".formatted(self.podName());
+    }
+
+    private void explain() {
+        if (serving) {
+            notes.confirm(server::view);
+        }
+        if (serving || server.view().isEmpty() || adopting.get().isPresent()) {
+            outlook = ELECTION;
+            return;
+        }
+        MemberStatus now = status.get();
+        EnsembleConfig config = now.config().orElseGet(() -> topology.get().initialConfig());
+        DiskContent content = now.content().orElse(DiskContent.EMPTY);
+        DiskFinding own = DiskFinding.NOTHING.holding(content, config, now.ensemble());
+        SortedMap<MemberId, PeerStatement> peers = questions.ask(Forming.concerned(own, topology.get()));
+        outlook = ElectionOutlook.explain(config, self.id(), content, peers);
+        if (content == DiskContent.DATA && !serving) {
+            SameEnsembleDecision decision = SameEnsembleCheck.judge(self, own, peers);
+            if (!(decision instanceof Start)) {
+                whenForeign.accept(decision.reason());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        looking.close();
+        explaining.close();
+    }
+}

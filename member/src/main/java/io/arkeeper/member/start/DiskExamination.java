@@ -1,0 +1,146 @@
+package io.arkeeper.member.start;
+
+import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.Verdict;
+import io.arkeeper.core.disk.DiskContent;
+import io.arkeeper.core.disk.DiskFinding;
+import io.arkeeper.core.disk.Ownership;
+import io.arkeeper.member.common.MemberFailure;
+import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.disk.DiskOrder;
+import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.repair.OrderExecution;
+import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberState;
+import io.arkeeper.member.status.StopRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks the volume before anything is written to it: it must belong to the member and have enough space. A pending
+ * order for the volume is carried out here, before anything else. An empty volume gets the proposed id of a new
+ * ensemble, and no other member is told of the volume before that is written.
+ */
+public final class DiskExamination {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskExamination.class);
+
+    private static final Duration LOOK_FOR_SPACE = Duration.ofSeconds(1);
+
+    private final MemberSettings settings;
+    private final MemberDisk disk;
+    private final CurrentStatus status;
+    private final StopRequest stop;
+    private final OrderExecution execution;
+    private final RandomGenerator random;
+
+    public DiskExamination(
+            MemberSettings settings,
+            MemberDisk disk,
+            CurrentStatus status,
+            StopRequest stop,
+            OrderExecution execution,
+            RandomGenerator random) {
+        this.settings = settings;
+        this.disk = disk;
+        this.status = status;
+        this.stop = stop;
+        this.execution = execution;
+        this.random = random;
+    }
+
+    /**
+     * What the volume holds, once it can be used or the member was stopped.
+     *
+     * @throws MemberFailure where it belongs to another member
+     */
+    public DiskFinding examine() {
+        DiskFinding found = disk.survey().find();
+        Verdict ownership = Ownership.judge(settings.identity(), found);
+        require(ownership);
+        require(disk.survey().findLogVolume().judge(settings.identity()));
+        if (disk.takeover().isNeeded()) {
+            disk.takeover().takeOver();
+            LOG.info(
+                    "takes over the volume of another server: its snapshots are now in {}, its transaction logs in {}",
+                    disk.paths().snapshots(),
+                    disk.paths().logs());
+            require(disk.survey().findLogVolume().judge(settings.identity()));
+            found = disk.survey().find();
+        }
+        tell(found);
+        if (!awaitSpace()) {
+            return found;
+        }
+        Optional<DiskOrder> order = disk.orders().pending();
+        if (order.isPresent()) {
+            execution.carryOut(order.get(), found);
+            found = disk.survey().find();
+            tell(found);
+        }
+        disk.prepare();
+        if (isNew(found)) {
+            disk.entry().propose(settings.identity(), EnsembleId.random(random));
+            found = disk.survey().find();
+            tell(found);
+        }
+        LOG.info(
+                "{} starts on {}: {}, it holds {}",
+                settings.identity(),
+                settings.data(),
+                ownership.reason(),
+                found.content());
+        return found;
+    }
+
+    private static void require(Verdict ownership) {
+        if (!ownership.yes()) {
+            throw new MemberFailure(MemberExit.FOREIGN_DISK, ownership.reason());
+        }
+    }
+
+    private void tell(DiskFinding found) {
+        if (!isNew(found)) {
+            status.update(now -> now.holding(found));
+        }
+    }
+
+    private static boolean isNew(DiskFinding found) {
+        return found.content() == DiskContent.EMPTY && found.ensemble().isEmpty();
+    }
+
+    /** Nothing is written before there is enough space; no means that the member was stopped meanwhile. */
+    private boolean awaitSpace() {
+        boolean purged = false;
+        while (!stop.isGiven()) {
+            Verdict space = disk.space().mayStart();
+            if (space.yes()) {
+                return true;
+            }
+            status.enter(MemberState.WAITING_FOR_SPACE, space.reason());
+            if (!purged && settings.zooCfg().purgeHours() > 0) {
+                purge();
+            }
+            purged = true;
+            stop.pause(LOOK_FOR_SPACE);
+        }
+        return false;
+    }
+
+    private void purge() {
+        try {
+            EmbeddedServer.purge(
+                    disk.paths().logDir(),
+                    disk.paths().dataDir(),
+                    settings.zooCfg().snapRetain());
+        } catch (IOException e) {
+            LOG.warn("cannot delete old snapshots and logs ({})", e.getMessage());
+        }
+    }
+}

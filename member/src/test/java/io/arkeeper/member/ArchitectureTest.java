@@ -27,15 +27,10 @@ final class ArchitectureTest {
             .importPackages("io.arkeeper", "org.apache.jute", "org.apache.zookeeper");
 
     @Test
-    void onlyFourOfOurPackagesTouchZooKeepersServer() {
+    void onlyThePackagesOfTheEmbeddedServerTouchZooKeepersServer() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(
-                        "io.arkeeper.member.admission",
-                        "io.arkeeper.member.connection",
-                        "io.arkeeper.member.database",
-                        "io.arkeeper.member.server",
-                        "org.apache..")
+                .resideOutsideOfPackages("io.arkeeper.member.server..", "org.apache..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.apache.zookeeper.server..")
@@ -78,7 +73,7 @@ final class ArchitectureTest {
                         "io.arkeeper.member.running",
                         "io.arkeeper.member.repair",
                         "io.arkeeper.member.status",
-                        "io.arkeeper.member.server",
+                        "io.arkeeper.member.server..",
                         "io.arkeeper.member.disk",
                         "io.arkeeper.member.http")
                 .check(MEMBER);

@@ -1,8 +1,8 @@
 package io.arkeeper.member.backup;
 
 import io.arkeeper.core.disk.DiskSpace;
-import io.arkeeper.member.database.LogTail;
 import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.server.files.LogTail;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;

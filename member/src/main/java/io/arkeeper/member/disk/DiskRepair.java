@@ -2,7 +2,7 @@ package io.arkeeper.member.disk;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberIdentity;
-import io.arkeeper.member.database.SkippedTransactions;
+import io.arkeeper.member.server.files.SkippedTransactions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

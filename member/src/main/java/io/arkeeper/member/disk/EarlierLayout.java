@@ -3,7 +3,7 @@ package io.arkeeper.member.disk;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.common.MemberFailure;
-import io.arkeeper.member.database.DatabaseFiles;
+import io.arkeeper.member.server.files.DatabaseFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

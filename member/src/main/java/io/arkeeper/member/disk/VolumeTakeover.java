@@ -2,9 +2,9 @@ package io.arkeeper.member.disk;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.common.MemberFailure;
-import io.arkeeper.member.database.DatabaseFiles;
-import io.arkeeper.member.database.DatabaseSearch;
-import io.arkeeper.member.database.FirstSnapshot;
+import io.arkeeper.member.server.files.DatabaseFiles;
+import io.arkeeper.member.server.files.DatabaseSearch;
+import io.arkeeper.member.server.files.FirstSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,11 +6,11 @@ import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.backup.PostponedPurge;
 import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.config.MemberSettings;
-import io.arkeeper.member.database.LogTail;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.metrics.BackupMetrics;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.server.files.LogTail;
 import io.arkeeper.member.status.CurrentStatus;
 import java.time.Duration;
 

@@ -4,6 +4,7 @@ import io.arkeeper.member.config.AuthSettings;
 import io.arkeeper.member.config.AuthSettings.Mode;
 import io.arkeeper.member.config.TlsSettings;
 import io.arkeeper.member.config.TlsSettings.ClientAuth;
+import io.arkeeper.member.server.login.SuperuserScheme;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

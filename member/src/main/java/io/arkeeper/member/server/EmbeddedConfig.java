@@ -2,6 +2,7 @@ package io.arkeeper.member.server;
 
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.metrics.PrometheusMetrics;
+import io.arkeeper.member.server.clients.PlaintextConnections;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

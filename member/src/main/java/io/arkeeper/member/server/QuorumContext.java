@@ -1,6 +1,6 @@
 package io.arkeeper.member.server;
 
-import io.arkeeper.member.connection.ProcessContext;
+import io.arkeeper.member.server.process.ProcessContext;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 

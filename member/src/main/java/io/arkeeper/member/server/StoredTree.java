@@ -2,7 +2,7 @@ package io.arkeeper.member.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.member.tree.ChildNames;
+import io.arkeeper.member.server.tree.ChildNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.arkeeper.member.server;
 
 import io.arkeeper.member.config.TlsSettings;
+import io.arkeeper.member.server.login.ClientCertificates;
 import io.arkeeper.member.tls.TlsProtocol;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -1,2 +1,2 @@
-/** The embedded ZooKeeper server: its configuration, its start and stop, and requests to it. */
+/** The embedded ZooKeeper server: its configuration, its start and its stop. Each topic has a package below. */
 package io.arkeeper.member.server;

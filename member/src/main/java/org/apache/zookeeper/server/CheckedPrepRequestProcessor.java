@@ -1,7 +1,7 @@
 package org.apache.zookeeper.server;
 
-import io.arkeeper.member.connection.LabelledCounter;
-import io.arkeeper.member.connection.ReadableRequests;
+import io.arkeeper.member.server.internals.LabelledCounter;
+import io.arkeeper.member.server.requests.ReadableRequests;
 import java.io.IOException;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException;

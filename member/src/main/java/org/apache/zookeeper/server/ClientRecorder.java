@@ -1,9 +1,9 @@
 package org.apache.zookeeper.server;
 
 import io.arkeeper.core.history.RecordedClient;
-import io.arkeeper.member.connection.ClientRecord;
-import io.arkeeper.member.connection.ReadableRequests;
-import io.arkeeper.member.connection.RecentMap;
+import io.arkeeper.member.server.requests.ClientRecord;
+import io.arkeeper.member.server.requests.ReadableRequests;
+import io.arkeeper.member.server.requests.RecentMap;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;

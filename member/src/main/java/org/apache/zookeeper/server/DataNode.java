@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.member.tree.ChildNames;
+import io.arkeeper.member.server.tree.ChildNames;
 import java.io.IOException;
 import java.util.Set;
 import org.apache.jute.InputArchive;

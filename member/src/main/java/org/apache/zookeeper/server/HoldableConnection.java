@@ -1,6 +1,6 @@
 package org.apache.zookeeper.server;
 
-import io.arkeeper.member.connection.ReadableRequests;
+import io.arkeeper.member.server.requests.ReadableRequests;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.member.tree.PathMap;
+import io.arkeeper.member.server.tree.PathMap;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;

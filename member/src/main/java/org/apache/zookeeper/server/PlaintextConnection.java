@@ -1,7 +1,7 @@
 package org.apache.zookeeper.server;
 
-import io.arkeeper.member.connection.AddressedConnection;
-import io.arkeeper.member.connection.MalformedInput;
+import io.arkeeper.member.server.requests.AddressedConnection;
+import io.arkeeper.member.server.requests.MalformedInput;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -2,17 +2,17 @@ package org.apache.zookeeper.server;
 
 import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
 
-import io.arkeeper.member.admission.PartialRequestBudget;
-import io.arkeeper.member.connection.BlockedClients;
-import io.arkeeper.member.connection.ClientAnswerMemory;
-import io.arkeeper.member.connection.ClientEngine;
-import io.arkeeper.member.connection.ClientLogin;
-import io.arkeeper.member.connection.ClientRequestMemory;
-import io.arkeeper.member.connection.ClosedConnections;
-import io.arkeeper.member.connection.FailedLogins;
-import io.arkeeper.member.connection.MalformedInput;
-import io.arkeeper.member.connection.RequestAssembler;
-import io.arkeeper.member.connection.UnreadAnswerBudget;
+import io.arkeeper.member.server.limits.ClientAnswerMemory;
+import io.arkeeper.member.server.limits.ClientRequestMemory;
+import io.arkeeper.member.server.limits.PartialRequestBudget;
+import io.arkeeper.member.server.limits.RequestAssembler;
+import io.arkeeper.member.server.limits.UnreadAnswerBudget;
+import io.arkeeper.member.server.login.ClientEngine;
+import io.arkeeper.member.server.login.ClientLogin;
+import io.arkeeper.member.server.requests.BlockedClients;
+import io.arkeeper.member.server.requests.MalformedInput;
+import io.arkeeper.member.server.stats.ClosedConnections;
+import io.arkeeper.member.server.stats.FailedLogins;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

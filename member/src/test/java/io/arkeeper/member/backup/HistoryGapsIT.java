@@ -20,7 +20,7 @@ import io.arkeeper.member.backup.history.ChangeCollector;
 import io.arkeeper.member.backup.history.ReadProgress;
 import io.arkeeper.member.backup.history.Scope;
 import io.arkeeper.member.backup.store.FolderStore;
-import io.arkeeper.member.connection.ClientRecord;
+import io.arkeeper.member.server.requests.ClientRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

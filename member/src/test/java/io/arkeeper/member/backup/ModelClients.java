@@ -3,7 +3,7 @@ package io.arkeeper.member.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.history.RecordedClient;
-import io.arkeeper.member.connection.ClientRecord;
+import io.arkeeper.member.server.requests.ClientRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.arkeeper.member.backup;
 
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.member.database.GuardedDatabase;
-import io.arkeeper.member.database.LogTail;
-import io.arkeeper.member.database.TreeExport;
 import io.arkeeper.member.server.LeaderTerm;
+import io.arkeeper.member.server.files.LogTail;
+import io.arkeeper.member.server.files.TreeExport;
+import io.arkeeper.member.server.store.GuardedDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,11 +3,11 @@ package io.arkeeper.member.server;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.Limits;
-import io.arkeeper.member.admission.BlockedAddresses;
-import io.arkeeper.member.admission.QuorumSecurity;
 import io.arkeeper.member.auth.Logins;
-import io.arkeeper.member.connection.ProcessContext;
 import io.arkeeper.member.metrics.Metrics;
+import io.arkeeper.member.server.admission.QuorumSecurity;
+import io.arkeeper.member.server.limits.BlockedAddresses;
+import io.arkeeper.member.server.process.ProcessContext;
 import io.arkeeper.member.superuser.SuperuserSessions;
 import io.arkeeper.member.testing.NoForeignEnsembles;
 import io.arkeeper.member.testing.NoServerFailures;
@@ -30,7 +30,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** One of three members' servers in this process, without the member around it. */
-final class EmbeddedPeer extends QuorumPeerMain {
+public final class EmbeddedPeer extends QuorumPeerMain {
 
     private static final int SERVERS = 3;
 
@@ -51,7 +51,7 @@ final class EmbeddedPeer extends QuorumPeerMain {
     }
 
     /** The same, whose configuration can be changed, as that of every member. */
-    static List<EmbeddedPeer> startAllForChanges(Path root) throws Exception {
+    public static List<EmbeddedPeer> startAllForChanges(Path root) throws Exception {
         return startAll(root, "standaloneEnabled=false\nreconfigEnabled=true\n");
     }
 
@@ -68,7 +68,7 @@ final class EmbeddedPeer extends QuorumPeerMain {
         return servers;
     }
 
-    static EmbeddedPeer leader(List<EmbeddedPeer> servers) {
+    public static EmbeddedPeer leader(List<EmbeddedPeer> servers) {
         return servers.stream().filter(EmbeddedPeer::leads).findFirst().orElseThrow();
     }
 
@@ -79,7 +79,7 @@ final class EmbeddedPeer extends QuorumPeerMain {
         return server;
     }
 
-    static String address(int id) {
+    public static String address(int id) {
         return "127.0.78." + id;
     }
 
@@ -125,12 +125,12 @@ final class EmbeddedPeer extends QuorumPeerMain {
                 .collect(Collectors.joining());
     }
 
-    int id() {
+    public int id() {
         return id;
     }
 
     /** What ZooKeeper knows as the server. */
-    QuorumPeer peer() {
+    public QuorumPeer peer() {
         return peer;
     }
 
@@ -162,7 +162,7 @@ final class EmbeddedPeer extends QuorumPeerMain {
         return client;
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         peer.shutdown();
         peer.join(30_000);
     }

@@ -3,7 +3,7 @@ package io.arkeeper.member.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.member.admission.ConnectionFilter;
+import io.arkeeper.member.server.admission.ConnectionFilter;
 import io.arkeeper.member.testing.LogLines;
 import java.nio.file.Path;
 import java.time.Duration;

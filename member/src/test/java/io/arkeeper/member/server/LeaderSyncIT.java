@@ -3,6 +3,7 @@ package io.arkeeper.member.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.member.server.login.Superuser;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

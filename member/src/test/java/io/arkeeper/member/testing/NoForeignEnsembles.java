@@ -2,7 +2,7 @@ package io.arkeeper.member.testing;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
-import io.arkeeper.member.admission.ForeignEnsembles;
+import io.arkeeper.member.server.admission.ForeignEnsembles;
 import java.net.InetAddress;
 
 /** A network with one ensemble. */

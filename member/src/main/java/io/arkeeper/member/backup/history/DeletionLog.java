@@ -5,7 +5,7 @@ import io.arkeeper.core.history.ZnodeChange;
 import io.arkeeper.member.backup.history.Deletion.Deleter;
 import io.arkeeper.member.backup.history.Deletion.Turnover;
 import io.arkeeper.member.backup.history.Deletion.Writes;
-import io.arkeeper.member.connection.RecentMap;
+import io.arkeeper.member.server.requests.RecentMap;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -4,8 +4,8 @@ import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.history.RecordedClient;
 import io.arkeeper.core.history.ZnodeChange;
-import io.arkeeper.member.connection.ClientRecord;
-import io.arkeeper.member.connection.RecentMap;
+import io.arkeeper.member.server.requests.ClientRecord;
+import io.arkeeper.member.server.requests.RecentMap;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.member.database.ZnodeKind;
+import io.arkeeper.member.server.files.ZnodeKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

@@ -1,8 +1,8 @@
 package io.arkeeper.member.backup.program;
 
 import io.arkeeper.core.backup.PathDifference;
-import io.arkeeper.member.database.ReplayedTree;
-import io.arkeeper.member.database.SequenceNumbers;
+import io.arkeeper.member.server.files.ReplayedTree;
+import io.arkeeper.member.server.files.SequenceNumbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

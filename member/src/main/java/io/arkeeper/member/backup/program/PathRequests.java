@@ -2,8 +2,8 @@ package io.arkeeper.member.backup.program;
 
 import io.arkeeper.core.backup.PathDifference;
 import io.arkeeper.member.backup.program.PathChange.Kind;
-import io.arkeeper.member.database.ReplayedTree;
-import io.arkeeper.member.database.SequenceNumbers;
+import io.arkeeper.member.server.files.ReplayedTree;
+import io.arkeeper.member.server.files.SequenceNumbers;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

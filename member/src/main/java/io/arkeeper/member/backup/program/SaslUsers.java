@@ -1,6 +1,6 @@
 package io.arkeeper.member.backup.program;
 
-import io.arkeeper.member.database.ReplayedTree;
+import io.arkeeper.member.server.files.ReplayedTree;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.database.NotApplied;
+import io.arkeeper.member.server.files.NotApplied;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.admission.ConnectionFilter;
-import io.arkeeper.member.admission.ElectionMessageParser;
-import io.arkeeper.member.admission.Notifications;
+import io.arkeeper.member.server.admission.ConnectionFilter;
+import io.arkeeper.member.server.admission.ElectionMessageParser;
+import io.arkeeper.member.server.admission.Notifications;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.admission.LeaderAddress;
-import io.arkeeper.member.connection.ReadableRequests;
-import io.arkeeper.member.connection.RequestStats;
+import io.arkeeper.member.server.election.LeaderAddress;
+import io.arkeeper.member.server.requests.ReadableRequests;
+import io.arkeeper.member.server.stats.RequestStats;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,10 +1,10 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.admission.ConnectionFilter;
-import io.arkeeper.member.admission.FilteringServerSocket;
-import io.arkeeper.member.admission.QuorumMessageParser;
-import io.arkeeper.member.failover.Renewal;
-import io.arkeeper.member.failover.SessionClaims;
+import io.arkeeper.member.server.admission.ConnectionFilter;
+import io.arkeeper.member.server.admission.FilteringServerSocket;
+import io.arkeeper.member.server.admission.QuorumMessageParser;
+import io.arkeeper.member.server.hold.Renewal;
+import io.arkeeper.member.server.hold.SessionClaims;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

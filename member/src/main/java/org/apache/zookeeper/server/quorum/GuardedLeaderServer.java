@@ -1,7 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.connection.ReadableRequests;
-import io.arkeeper.member.connection.RequestStats;
+import io.arkeeper.member.server.requests.ReadableRequests;
+import io.arkeeper.member.server.stats.RequestStats;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.connection.LabelledCounter;
-import io.arkeeper.member.failover.HoldLimit;
+import io.arkeeper.member.server.hold.HoldLimit;
+import io.arkeeper.member.server.internals.LabelledCounter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

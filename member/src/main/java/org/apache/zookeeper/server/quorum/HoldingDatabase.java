@@ -1,8 +1,8 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.activity.Event;
-import io.arkeeper.member.database.NotApplied;
-import io.arkeeper.member.database.WatchedDatabase;
+import io.arkeeper.member.server.files.NotApplied;
+import io.arkeeper.member.server.store.WatchedDatabase;
 import java.time.Instant;
 import java.util.function.Consumer;
 import org.apache.jute.Record;

@@ -1,7 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.failover.Renewal;
-import io.arkeeper.member.failover.SessionClaims;
+import io.arkeeper.member.server.hold.Renewal;
+import io.arkeeper.member.server.hold.SessionClaims;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.common.Loop;
-import io.arkeeper.member.failover.Heartbeat;
-import io.arkeeper.member.failover.LeaderInput;
-import io.arkeeper.member.failover.Renewal;
-import io.arkeeper.member.failover.SessionClaims;
+import io.arkeeper.member.server.election.Heartbeat;
+import io.arkeeper.member.server.election.LeaderInput;
+import io.arkeeper.member.server.hold.Renewal;
+import io.arkeeper.member.server.hold.SessionClaims;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.common.Loop;
-import io.arkeeper.member.failover.FollowedUntil;
-import io.arkeeper.member.failover.FullHeap;
-import io.arkeeper.member.failover.HeardFollowers;
-import io.arkeeper.member.failover.Heartbeat;
-import io.arkeeper.member.failover.Promise;
+import io.arkeeper.member.server.election.FollowedUntil;
+import io.arkeeper.member.server.election.FullHeap;
+import io.arkeeper.member.server.election.HeardFollowers;
+import io.arkeeper.member.server.election.Heartbeat;
+import io.arkeeper.member.server.election.Promise;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.Collections;

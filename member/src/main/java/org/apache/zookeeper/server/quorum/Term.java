@@ -1,6 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.failover.HoldLimit;
+import io.arkeeper.member.server.hold.HoldLimit;
 import java.io.IOException;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -11,7 +11,7 @@ import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.backup.store.FolderStore;
-import io.arkeeper.member.database.ReplayedTree;
+import io.arkeeper.member.server.files.ReplayedTree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package org.apache.zookeeper.server.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.member.admission.BlockedAddresses;
-import io.arkeeper.member.admission.QuorumSecurity;
+import io.arkeeper.member.server.admission.QuorumSecurity;
+import io.arkeeper.member.server.limits.BlockedAddresses;
 import io.arkeeper.member.testing.NoForeignEnsembles;
 import io.arkeeper.member.testing.NoServerFailures;
 import io.arkeeper.member.testing.PeerMessages;

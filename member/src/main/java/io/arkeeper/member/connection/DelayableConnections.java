@@ -1,9 +1,0 @@
-package io.arkeeper.member.connection;
-
-import java.time.Duration;
-
-/** A client port on which new connections can wait until the server serves. */
-public interface DelayableConnections {
-    /** For this time from now, new connections wait for the server instead of being closed. */
-    void delayFor(Duration time);
-}

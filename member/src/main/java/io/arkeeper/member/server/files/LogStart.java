@@ -1,0 +1,37 @@
+package io.arkeeper.member.server.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/**
+ * The file {@code syncedAt} beside the snapshots: the zxid at which a leader last replaced or cut the data. Up to it, the log
+ * lacks transactions and may hold proposals that were never committed, and nothing in the log shows that.
+ */
+public final class LogStart {
+
+    private static final String FILE = "syncedAt";
+
+    private LogStart() {}
+
+    public static void write(Path snapshots, long zxid) throws IOException {
+        try (OutputStream out = new org.apache.zookeeper.common.AtomicFileOutputStream(
+                snapshots.resolve(FILE).toFile())) {
+            out.write(Long.toString(zxid).getBytes(UTF_8));
+        }
+    }
+
+    static long read(Path snapshots) throws IOException {
+        try {
+            return Long.parseLong(Files.readString(snapshots.resolve(FILE)).strip());
+        } catch (NoSuchFileException e) {
+            return 0;
+        } catch (NumberFormatException e) {
+            return Long.MAX_VALUE; // then no part of the log is known to be complete
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.arkeeper.member.server.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.arkeeper.core.database.Zxid;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.TxnLogEntry;
+import org.apache.zookeeper.server.persistence.FileSnap;
+import org.apache.zookeeper.server.persistence.Util;
+import org.apache.zookeeper.server.util.SerializeUtils;
+import org.apache.zookeeper.txn.TxnHeader;
+
+/** A snapshot of {@link TreeExport} on which transactions are replayed, outside any server. */
+public final class ReplayedTree {
+
+    /** Lists the ensembles whose backup a restored ensemble may continue. */
+    public static final String PREDECESSORS = "/zookeeper/restored-from";
+
+    private static final int DIGEST_VERSION = 2;
+
+    private final DataTree tree = new FuzzyTree();
+
+    /** What a transaction's digest says about the tree after it. */
+    public enum Digest {
+        MATCHES,
+        DIFFERS,
+        ABSENT
+    }
+
+    /**
+     * @param data null where the znode was created with null
+     * @param sequence the number that its next sequential child gets
+     */
+    @SuppressWarnings("ArrayRecordComponent") // shared with the tree, and never compared
+    public record Znode(byte[] data, List<ACL> acl, ZnodeKind kind, int sequence, long czxid, Set<String> children) {}
+
+    /** @param snapshot the ACLs, then the znodes */
+    public ReplayedTree(InputStream snapshot) throws IOException {
+        System.setProperty(
+                "zookeeper.extendedTypesEnabled", "true"); // as in every member; otherwise TTL nodes are ephemeral
+        tree.deserialize(BinaryInputArchive.getArchive(snapshot), "tree");
+    }
+
+    /** Applies the record that was read last. */
+    public Digest apply(LogRecords record) throws IOException {
+        TxnLogEntry entry = SerializeUtils.deserializeTxn(record.transaction());
+        try {
+            tree.processTxn(entry.getHeader(), entry.getTxn());
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new IOException(
+                    "transaction %s cannot be applied (%s)"
+                            .formatted(Zxid.text(entry.getHeader().getZxid()), e),
+                    e);
+        }
+        if (entry.getDigest() == null || entry.getDigest().getVersion() != DIGEST_VERSION) {
+            return Digest.ABSENT;
+        }
+        return entry.getDigest().getTreeDigest() == tree.getTreeDigest() ? Digest.MATCHES : Digest.DIFFERS;
+    }
+
+    /** Deletes the ephemeral nodes, as the end of their sessions does. */
+    public void endSessions(long zxid) {
+        for (long session : List.copyOf(tree.getSessions())) {
+            tree.processTxn(new TxnHeader(session, 0, zxid, 0, ZooDefs.OpCode.closeSession), null);
+        }
+    }
+
+    /** As members report it. */
+    public int znodes() {
+        return tree.getNodeCount();
+    }
+
+    /** About how large {@link #save} makes its file. */
+    public long snapshotBytes() {
+        return tree.approximateDataSize() + (long) znodes() * (DataTree.STAT_OVERHEAD_BYTES + Long.BYTES);
+    }
+
+    public Optional<Znode> znode(String path) {
+        return Optional.ofNullable(tree.getNode(path))
+                .map(node -> new Znode(
+                        node.getData(),
+                        tree.getACL(node),
+                        ZnodeKind.of(node.stat.getEphemeralOwner()),
+                        node.stat.getCversion(),
+                        node.stat.getCzxid(),
+                        node.getChildren()));
+    }
+
+    /** Writes a snapshot without sessions, from which a server starts in a later epoch than the given one. */
+    public void save(Path directory, long epoch, Collection<String> predecessors) throws IOException {
+        long zxid = (epoch << Integer.SIZE) + 1;
+        try {
+            tree.createNode(
+                    PREDECESSORS,
+                    String.join(" ", predecessors).getBytes(UTF_8),
+                    ZooDefs.Ids.READ_ACL_UNSAFE,
+                    0,
+                    -1,
+                    zxid,
+                    System.currentTimeMillis());
+        } catch (KeeperException e) {
+            throw new IOException("the backup has no /zookeeper", e);
+        }
+        tree.lastProcessedZxid = zxid;
+        new FileSnap(directory.toFile())
+                .serialize(
+                        tree,
+                        Map.of(),
+                        directory.resolve(Util.makeSnapshotName(zxid)).toFile(),
+                        true);
+    }
+
+    /**
+     * A snapshot may hold a later znode of the same path than a transaction means. ZooKeeper keeps its children without
+     * a parent then, and never links them again. Here they go, and later transactions create them anew.
+     */
+    private static final class FuzzyTree extends DataTree {
+
+        @Override
+        public void createNode(
+                String path,
+                byte[] data,
+                List<ACL> acl,
+                long owner,
+                int parentCVersion,
+                long zxid,
+                long time,
+                Stat stat)
+                throws KeeperException.NoNodeException, KeeperException.NodeExistsException {
+            if (getNode(path) != null) {
+                deleteNode(path, 0);
+            }
+            super.createNode(path, data, acl, owner, parentCVersion, zxid, time, stat);
+        }
+
+        @Override
+        public void deleteNode(String path, long zxid) throws KeeperException.NoNodeException {
+            DataNode node = getNode(path);
+            if (node != null) {
+                for (String child : List.copyOf(node.getChildren())) {
+                    deleteNode(path + "/" + child, zxid);
+                }
+            }
+            super.deleteNode(path, zxid);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.arkeeper.member.server.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the database in a directory that the user names. */
+public final class VolumeLayout {
+
+    private static final String VERSION = "version-2";
+
+    private VolumeLayout() {}
+
+    /**
+     * The database in the volume of a member or of another chart, in a {@code dataDir} of plain ZooKeeper, or in a {@code version-2} itself.
+     *
+     * @param txnLog where the transaction log is, if not beside the snapshots
+     */
+    public static DatabaseFiles of(Path directory, Optional<Path> txnLog) throws IOException {
+        DatabaseFiles expected = expected(directory, txnLog);
+        if (Files.exists(directory.resolve("member.json")) || (isAny(expected.snapshots()) && isAny(expected.logs()))) {
+            return expected;
+        }
+        return DatabaseSearch.on(List.of(directory, txnLog.orElse(directory))).orElse(expected);
+    }
+
+    private static DatabaseFiles expected(Path directory, Optional<Path> txnLog) {
+        if (Files.isDirectory(directory.resolve("data")) || Files.isDirectory(directory.resolve("log"))) {
+            return new DatabaseFiles(
+                    directory.resolve("data").resolve(VERSION),
+                    txnLog.orElse(directory.resolve("log")).resolve(VERSION));
+        }
+        Path snapshots = Files.isDirectory(directory.resolve(VERSION)) ? directory.resolve(VERSION) : directory;
+        Optional<Path> logs =
+                txnLog.map(named -> Files.isDirectory(named.resolve(VERSION)) ? named.resolve(VERSION) : named);
+        return new DatabaseFiles(snapshots, logs.orElse(snapshots));
+    }
+
+    /** Whether there is any file of a database. */
+    public static boolean isAny(DatabaseFiles files) throws IOException {
+        return isAny(files.snapshots()) || isAny(files.logs());
+    }
+
+    private static boolean isAny(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return false;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return directory.endsWith(VERSION)
+                    || entries.map(entry -> entry.getFileName().toString())
+                            .anyMatch(name -> name.startsWith("snapshot.") || name.startsWith("log."));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** How clients and the superuser authenticate. */
+package io.arkeeper.member.server.login;

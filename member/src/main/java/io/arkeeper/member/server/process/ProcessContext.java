@@ -1,0 +1,61 @@
+package io.arkeeper.member.server.process;
+
+import io.arkeeper.core.Limits;
+import io.arkeeper.member.auth.Logins;
+import io.arkeeper.member.server.limits.BlockedAddresses;
+import io.arkeeper.member.superuser.SuperuserSessions;
+import io.arkeeper.member.tls.TlsStore;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * What our classes need that ZooKeeper and Java create by name, and so without arguments. A process runs one member, so
+ * it has one context. The embedded server installs it before ZooKeeper creates anything.
+ *
+ * @param tls empty if the member has no certificates
+ * @param logins how clients and members log in
+ * @param superusers the sessions of administrators
+ * @param blockedClients which addresses are blocked from the client ports
+ * @param blockedMembers which addresses are blocked from the ports between members
+ * @param fenced which addresses belong to replaced pods
+ */
+public record ProcessContext(
+        Optional<TlsStore> tls,
+        Logins logins,
+        SuperuserSessions superusers,
+        BlockedAddresses blockedClients,
+        BlockedAddresses blockedMembers,
+        Predicate<InetAddress> fenced) {
+
+    private static volatile Optional<ProcessContext> current = Optional.empty();
+
+    /** The context of a member that starts, by which no address is blocked yet. */
+    public ProcessContext(
+            Optional<TlsStore> tls,
+            Logins logins,
+            SuperuserSessions superusers,
+            Limits limits,
+            Predicate<InetAddress> fenced) {
+        this(
+                tls,
+                logins,
+                superusers,
+                BlockedAddresses.of(limits.malformedPerSecond()),
+                BlockedAddresses.of(limits.malformedPerSecond()),
+                fenced);
+    }
+
+    public void install() {
+        current = Optional.of(this);
+        LoginConfiguration.install(logins);
+    }
+
+    public static ProcessContext current() {
+        return current.orElseThrow(() -> new IllegalStateException("the server is used before it runs"));
+    }
+
+    public TlsStore requireTls() {
+        return tls.orElseThrow(() -> new IllegalStateException("TLS is used before there are certificates"));
+    }
+}

@@ -1,0 +1,42 @@
+package io.arkeeper.member.server.requests;
+
+import io.arkeeper.core.auth.DigestIds;
+import io.arkeeper.member.activity.Caller;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zookeeper.data.Id;
+
+/** Reads a client's address and user from the ids of its connection. */
+public final class Callers {
+    private Callers() {}
+
+    /** Of several users, the first in alphabetical order. */
+    public static Caller of(List<Id> ids) {
+        String address = "";
+        Optional<String> user = Optional.empty();
+        for (Id id : ids) {
+            if (id.getScheme().equals("ip")) {
+                address = id.getId();
+            } else {
+                String name = id.getScheme().equals("super") ? superuser(id) : user(id);
+                if (!name.isEmpty() && (user.isEmpty() || name.compareTo(user.get()) < 0)) {
+                    user = Optional.of(name);
+                }
+            }
+        }
+        return new Caller(address, user);
+    }
+
+    /** Empty if the id names no user. That of an unknown scheme may be a token. */
+    public static String user(Id id) {
+        return switch (id.getScheme()) {
+            case "sasl", "x509", "super" -> id.getId();
+            case "digest" -> DigestIds.user(id.getId());
+            default -> "";
+        };
+    }
+
+    private static String superuser(Id id) {
+        return id.getId().isEmpty() ? "super" : "super:" + id.getId();
+    }
+}

@@ -1,0 +1,14 @@
+package io.arkeeper.member.server.store;
+
+import io.arkeeper.member.server.files.NotApplied;
+import java.io.IOException;
+
+/** Is told of the failures after which ZooKeeper would continue although it must not, in the thread that failed. */
+public interface ServerFailures {
+
+    /** A log or snapshot could not be written; nothing is written after that. */
+    void writeFailed(IOException failure);
+
+    /** A transaction could not be applied, or the thread that applies them has died. */
+    void applyFailed(NotApplied failure);
+}

@@ -1,0 +1,35 @@
+package io.arkeeper.member.server.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.core.Failover;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+final class HeartbeatTest {
+
+    private static final Duration TICK = Duration.ofSeconds(2);
+
+    @Test
+    void aLeaderOf020StillPromisesToStepDown_butTakesNoRenewals() {
+        assertThat(Heartbeat.read(HexFormat.of().parseHex("00000000000007d001")))
+                .contains(new Heartbeat(Optional.of(TICK), OptionalLong.empty()));
+    }
+
+    @Test
+    void aFollowerOf020ReadsThePromise_andDoesNotHoldConnections() {
+        Heartbeat heartbeat = new Heartbeat(Optional.of(TICK), OptionalLong.of(-5));
+
+        assertThat(heartbeat.bytes()).asHexString().startsWith("00000000000007D000");
+        assertThat(Heartbeat.read(heartbeat.bytes())).contains(heartbeat);
+    }
+
+    @Test
+    void twoPeriodsAreShorterThanTheShortestSession_withAnySyncTicks() {
+        assertThat(Heartbeat.period(Failover.silenceLimit(TICK, 5), TICK)).hasMillis(250);
+        assertThat(Heartbeat.period(Failover.silenceLimit(TICK, 100), TICK)).hasSeconds(1);
+    }
+}

@@ -1,0 +1,96 @@
+package io.arkeeper.member.server.files;
+
+import static io.arkeeper.member.server.files.SampleDatabase.FIRST;
+import static io.arkeeper.member.server.files.SampleDatabase.IN_EACH_LOG;
+import static io.arkeeper.member.server.files.SampleDatabase.LAST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.core.database.DatabaseState;
+import io.arkeeper.core.database.Finding.Weight;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import org.apache.zookeeper.server.persistence.SnapStream;
+import org.apache.zookeeper.server.persistence.SnapStream.StreamMode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Snapshots written with {@code snapshot.compression.method}, whole, half-written and damaged. */
+final class CompressedSnapshotsTest {
+
+    private static final long NEWEST = FIRST + IN_EACH_LOG - 1;
+
+    @TempDir
+    private Path root;
+
+    private DatabaseFiles write(StreamMode mode) throws IOException {
+        SnapStream.setStreamMode(mode);
+        return SampleDatabase.write(root);
+    }
+
+    @AfterEach
+    void writePlainAgain() {
+        SnapStream.setStreamMode(StreamMode.DEFAULT_MODE);
+    }
+
+    private static Path newest(DatabaseFiles files, StreamMode mode) {
+        return files.snapshots()
+                .resolve("snapshot.%x.%s".formatted(NEWEST, mode.getName().toLowerCase(Locale.ROOT)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GZIP", "SNAPPY"})
+    void aWholeOneIsSound(StreamMode mode) throws IOException {
+        DatabaseState state = write(mode).read();
+
+        assertThat(state.findings()).isEmpty();
+        assertThat(state.restorable()).isEqualTo(LAST);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GZIP", "SNAPPY"})
+    void oneThatWasNotWrittenToItsEndIsLeftOutAndNoDamage(StreamMode mode) throws IOException {
+        DatabaseFiles files = write(mode);
+        byte[] whole = Files.readAllBytes(newest(files, mode));
+        for (int length = 0; length < whole.length - 60; length++) { // behind that only what later releases append
+            Files.write(newest(files, mode), Arrays.copyOf(whole, length));
+
+            DatabaseState state = files.read();
+
+            assertThat(state.snapshots().getLast().finding().orElseThrow().weight())
+                    .as("cut at %d: %s", length, state.findings())
+                    .isEqualTo(Weight.REMARK);
+            startsAllTheSame(state, "cut at " + length);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GZIP", "SNAPPY"})
+    @Tag("long")
+    void damageIsAFindingAndAMemberStartsAllTheSame(StreamMode mode) throws IOException {
+        DatabaseFiles files = write(mode);
+        byte[] whole = Files.readAllBytes(newest(files, mode));
+        for (int at = 0; at < whole.length; at++) {
+            for (int flip : new int[] {0x21, 0x80}) {
+                byte[] flipped = whole.clone();
+                flipped[at] ^= (byte) flip;
+                Files.write(newest(files, mode), flipped);
+
+                DatabaseState state = files.read();
+
+                startsAllTheSame(state, "flipped by %d at %d".formatted(flip, at));
+            }
+        }
+    }
+
+    private void startsAllTheSame(DatabaseState state, String what) throws IOException {
+        assertThat(state.starts()).as("%s: %s", what, state.findings()).isTrue();
+        assertThat(state.restorable()).as(what).isEqualTo(LAST);
+        assertThat(SampleDatabase.restoreWithZooKeeper(root)).as(what).isEqualTo(LAST);
+    }
+}

@@ -1,0 +1,75 @@
+package io.arkeeper.member.server.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileTxnLog;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.DeleteTxn;
+import org.apache.zookeeper.txn.TxnDigest;
+import org.apache.zookeeper.txn.TxnHeader;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A follower beside its leader's data: each transaction comes with the digest that these have after it. */
+final class DigestCheckedDatabaseTest {
+
+    static {
+        FileTxnLog.setPreallocSize(4096); // for the logs of all tests in this process
+    }
+
+    @TempDir
+    private Path root;
+
+    private final DataTree leaders = new DataTree();
+    private DigestCheckedDatabase followers;
+    private long zxid = 0x100000000L;
+
+    @BeforeEach
+    void open() throws IOException {
+        followers = new DigestCheckedDatabase(new FileTxnSnapLog(
+                root.resolve("log").toFile(), root.resolve("data").toFile()));
+    }
+
+    private static Record created(String path, String data) {
+        return new CreateTxn(path, data.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, false, 1);
+    }
+
+    private void both(int type, Record atTheLeader, Record atTheFollower) {
+        zxid++;
+        TxnHeader header = new TxnHeader(7, 1, zxid, 1_000, type);
+        leaders.processTxn(header, atTheLeader);
+        int version = leaders.getLastProcessedZxidDigest().getDigestVersion();
+        followers.processTxn(header, atTheFollower, new TxnDigest(version, leaders.getTreeDigest()));
+    }
+
+    @Test
+    void itKnowsSinceWhenItsDataDifferUntilTheyAgreeAgain() {
+        both(OpCode.create, created("/a", "1"), created("/a", "1"));
+        assertThat(followers.differsSince()).isEmpty();
+
+        both(OpCode.create, created("/b", "1"), created("/b", "2"));
+        both(OpCode.create, created("/c", "1"), created("/c", "1"));
+        assertThat(followers.differsSince()).hasValue(0x100000002L);
+
+        both(OpCode.delete, new DeleteTxn("/b"), new DeleteTxn("/b"));
+        assertThat(followers.differsSince()).isEmpty();
+    }
+
+    @Test
+    void aFullCopyFromTheLeaderResetsTheCheck() {
+        both(OpCode.create, created("/b", "1"), created("/b", "2"));
+
+        followers.clear();
+
+        assertThat(followers.differsSince()).isEmpty();
+    }
+}

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.PodStatus;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
@@ -286,7 +287,7 @@ final class BackupST {
         String moment = create("b");
         awaitArchived(create("c"));
         long missing = shell.members().stream()
-                .filter(member -> member.role().equals("follower"))
+                .filter(member -> member.role() == ServerRole.FOLLOWER)
                 .findFirst()
                 .flatMap(MemberReport::pid)
                 .orElseThrow();

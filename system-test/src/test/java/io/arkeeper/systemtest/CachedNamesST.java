@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.local.AtomicFile;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
 import java.io.IOException;
@@ -96,7 +97,7 @@ final class CachedNamesST {
             pods.start(ensemble.pod(3));
 
             ensemble.awaitObservers(ensemble.pod(3));
-            ensemble.awaitRole(ensemble.pod(3), "observer");
+            ensemble.awaitRole(ensemble.pod(3), ServerRole.OBSERVER);
             assertThat(Files.readString(pods.directory().hosts())).doesNotContain("headless");
         }
     }

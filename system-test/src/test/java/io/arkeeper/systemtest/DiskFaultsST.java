@@ -2,6 +2,7 @@ package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ final class DiskFaultsST {
         ensemble.awaitReady();
         writes.awaitMore(20);
         writes.stopAndCheck(ensemble);
-        assertThat(ensemble.ask(wiped).map(MemberReport::role)).contains("follower");
+        assertThat(ensemble.ask(wiped).map(MemberReport::role)).contains(ServerRole.FOLLOWER);
     }
 
     @Test

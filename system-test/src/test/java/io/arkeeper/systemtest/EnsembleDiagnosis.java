@@ -22,7 +22,10 @@ record EnsembleDiagnosis(TestEnsemble ensemble) {
         return ensemble.ask(pod.pod())
                 .map(report -> "reports %s as %s, %s: %s"
                         .formatted(
-                                report.state(), report.role(), report.ready() ? "ready" : "not ready", report.reason()))
+                                report.state(),
+                                report.role().label(),
+                                report.ready() ? "ready" : "not ready",
+                                report.reason()))
                 .orElse("no report");
     }
 

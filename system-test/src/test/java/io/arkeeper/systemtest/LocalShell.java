@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.cli.ensemble.MemberReports;
 import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.StateHome;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ public record LocalShell(Path directory, Path member) implements AutoCloseable {
 
     public Optional<MemberReport> leader() {
         return members().stream()
-                .filter(report -> report.ready() && report.role().equals("leader"))
+                .filter(report -> report.ready() && report.role() == ServerRole.LEADER)
                 .findFirst();
     }
 

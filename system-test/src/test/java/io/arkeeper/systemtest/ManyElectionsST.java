@@ -2,6 +2,7 @@ package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.systemtest.hostile.Footprint;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,7 +116,7 @@ final class ManyElectionsST {
         ensemble.awaitLeaderByProbes(
                 ensemble.names().stream().filter(pod -> !pod.equals(leader)).toList());
         ensemble.pods().resume(leader);
-        ensemble.awaitRole(leader, "follower");
+        ensemble.awaitRole(leader, ServerRole.FOLLOWER);
     }
 
     private Footprint footprint() throws Exception {

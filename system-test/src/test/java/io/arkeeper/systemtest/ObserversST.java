@@ -7,6 +7,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.Ports;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.ActivityApi;
 import io.arkeeper.core.report.MemberReport;
@@ -38,8 +39,8 @@ final class ObserversST {
     void start() {
         ensemble = TestEnsemble.started(root, 3, "observers: 2");
         ensemble.awaitObservers(ONE, OTHER);
-        ensemble.awaitRole(ONE, "observer");
-        ensemble.awaitRole(OTHER, "observer");
+        ensemble.awaitRole(ONE, ServerRole.OBSERVER);
+        ensemble.awaitRole(OTHER, ServerRole.OBSERVER);
     }
 
     @AfterEach
@@ -113,7 +114,7 @@ final class ObserversST {
         assertThat(config(leader).version()).isEqualTo(version);
 
         ensemble.pods().start(ONE);
-        ensemble.awaitRole(ONE, "observer");
+        ensemble.awaitRole(ONE, ServerRole.OBSERVER);
     }
 
     @Test
@@ -132,8 +133,8 @@ final class ObserversST {
         ensemble.pods().start(ensemble.pod(0));
         ensemble.pods().start(ensemble.pod(1));
         ensemble.awaitReady();
-        ensemble.awaitRole(ONE, "observer");
-        ensemble.awaitRole(OTHER, "observer");
+        ensemble.awaitRole(ONE, ServerRole.OBSERVER);
+        ensemble.awaitRole(OTHER, ServerRole.OBSERVER);
     }
 
     @Test
@@ -151,8 +152,8 @@ final class ObserversST {
             ensemble.pods().start(ONE);
             ensemble.pods().start(OTHER);
             ensemble.awaitObservers(ONE, OTHER);
-            ensemble.awaitRole(ONE, "observer");
-            ensemble.awaitRole(OTHER, "observer");
+            ensemble.awaitRole(ONE, ServerRole.OBSERVER);
+            ensemble.awaitRole(OTHER, ServerRole.OBSERVER);
 
             writes.awaitMore(20);
             writes.stopAndCheck(ensemble);
@@ -168,7 +169,7 @@ final class ObserversST {
             ensemble.stop(ensemble.pod(2));
             ensemble.stop(ensemble.pod(1));
             ensemble.awaitVoters(1);
-            ensemble.awaitRole(ONE, "observer");
+            ensemble.awaitRole(ONE, ServerRole.OBSERVER);
 
             ensemble.scale(3, 2);
             ensemble.pods().start(ensemble.pod(1));

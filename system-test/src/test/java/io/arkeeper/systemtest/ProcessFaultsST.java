@@ -2,6 +2,7 @@ package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.core.ServerRole;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +85,6 @@ final class ProcessFaultsST {
 
         everythingIsBackAndThere();
         assertThat(ensemble.leader()).isEqualTo(next);
-        assertThat(ensemble.ask(leader).orElseThrow().role()).isEqualTo("follower");
+        assertThat(ensemble.ask(leader).orElseThrow().role()).isEqualTo(ServerRole.FOLLOWER);
     }
 }

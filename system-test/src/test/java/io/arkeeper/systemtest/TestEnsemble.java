@@ -13,6 +13,7 @@ import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
@@ -173,9 +174,9 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     /** Waits until a member reports that it is ready in a role. */
-    void awaitRole(String pod, String role) {
-        eventually(pod + " is a ready " + role, () -> ask(pod).filter(
-                        view -> view.ready() && view.role().equals(role)));
+    void awaitRole(String pod, ServerRole role) {
+        eventually(pod + " is a ready " + role.label(), () -> ask(pod).filter(
+                        view -> view.ready() && view.role() == role));
     }
 
     /** Waits until the first {@code servers} pods are ready, regardless of the others. */
@@ -325,8 +326,8 @@ public final class TestEnsemble implements AutoCloseable {
     /** The one of these pods that currently reports that it leads. */
     public Optional<String> leaderAmong(List<String> candidates) {
         return candidates.parallelStream() // each may respond slowly
-                .filter(pod ->
-                        ask(pod).filter(view -> view.role().equals("leader")).isPresent())
+                .filter(pod -> ask(pod).filter(view -> view.role() == ServerRole.LEADER)
+                        .isPresent())
                 .findAny();
     }
 
@@ -347,8 +348,7 @@ public final class TestEnsemble implements AutoCloseable {
     /** Waits for a leader that is ready, and returns its pod. */
     String leader() {
         return eventually("a member leads", () -> names().stream()
-                .filter(pod -> ask(pod).filter(
-                                view -> view.ready() && view.role().equals("leader"))
+                .filter(pod -> ask(pod).filter(view -> view.ready() && view.role() == ServerRole.LEADER)
                         .isPresent())
                 .findFirst());
     }
@@ -362,8 +362,7 @@ public final class TestEnsemble implements AutoCloseable {
     String leaderOtherThan(String former) {
         return eventually("a member other than " + former + " leads", () -> names().stream()
                 .filter(pod -> !pod.equals(former))
-                .filter(pod -> ask(pod).filter(
-                                view -> view.ready() && view.role().equals("leader"))
+                .filter(pod -> ask(pod).filter(view -> view.ready() && view.role() == ServerRole.LEADER)
                         .isPresent())
                 .findFirst());
     }

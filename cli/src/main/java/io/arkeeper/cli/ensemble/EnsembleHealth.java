@@ -3,6 +3,7 @@ package io.arkeeper.cli.ensemble;
 import io.arkeeper.cli.text.Plural;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ public record EnsembleHealth(
         Set<MemberId> voting = config.map(EnsembleConfig::voters).orElse(Set.of());
         Set<MemberId> observers = config.map(EnsembleConfig::observers).orElse(Set.of());
         Optional<MemberReport> leader = members.stream()
-                .filter(member -> member.ready() && member.role().equals("leader"))
+                .filter(member -> member.ready() && member.role() == ServerRole.LEADER)
                 .max(Comparator.comparingLong(member -> member.epoch().orElse(0L)));
         return new EnsembleHealth(
                 leader,

@@ -4,6 +4,7 @@ import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Role;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import java.time.Instant;
@@ -13,13 +14,12 @@ import java.util.Optional;
 
 /**
  * A member's answer at {@value #PATH}; {@code docs/commands.md} explains each field. A member leaves out what it does not
- * know yet. States and roles are text, so that the report of a newer member can be read.
+ * know yet. States are text, so that the report of a newer member can be read.
  *
  * @param time the member's clock when it answered
  * @param state e.g. {@code WAITING_FOR_NAME}
  * @param cause why it does not serve; empty if it serves, or if a newer member reports an unknown cause
  * @param reason why it is or is not ready, one sentence
- * @param role leader, follower, observer, looking or none
  * @param zxid e.g. {@code 0x100000003}
  * @param servers the wanted number of voters
  * @param ensemble the ID of the ensemble that its volume belongs to
@@ -43,7 +43,7 @@ public record MemberReport(
         boolean ready,
         Optional<Cause> cause,
         String reason,
-        String role,
+        ServerRole role,
         Optional<Integer> leader,
         Optional<Long> epoch,
         Optional<String> zxid,
@@ -82,7 +82,7 @@ public record MemberReport(
                 fields.isTrue("ready"),
                 cause(fields),
                 fields.text("reason").orElse(""),
-                fields.text("role").orElse("none"),
+                fields.text("role").map(ServerRole::of).orElse(ServerRole.NONE),
                 fields.integer("leader"),
                 fields.number("epoch"),
                 fields.text("zxid"),
@@ -121,7 +121,7 @@ public record MemberReport(
                 .put("ready", ready)
                 .putIfKnown("cause", cause.map(Cause::label))
                 .put("reason", reason)
-                .put("role", role)
+                .put("role", role.label())
                 .putIfKnown("leader", leader)
                 .putIfKnown("epoch", epoch)
                 .putIfKnown("zxid", zxid)

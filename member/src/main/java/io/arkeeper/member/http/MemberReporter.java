@@ -5,6 +5,7 @@ import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Obstacle;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.report.AuthReport;
@@ -66,7 +67,7 @@ final class MemberReporter {
                 ready.yes(),
                 health.obstacle(status).map(Obstacle::cause),
                 ready.reason(),
-                server.map(ServerView::role).orElse("none"),
+                server.map(ServerView::role).orElse(ServerRole.NONE),
                 server.flatMap(ServerView::leader).map(MemberId::value),
                 server.flatMap(view -> boxed(view.epoch())),
                 server.flatMap(view -> hex(view.zxid())),

@@ -141,10 +141,7 @@ public final class Repair {
                 .filter(PeerStatement::serves)
                 .flatMap(statement -> ((Answered) statement).config().stream())
                 .max(Comparator.comparingLong(EnsembleConfig::version));
-        boolean leads = member.status()
-                .server()
-                .filter(server -> server.serving() && server.role().equals("leader"))
-                .isPresent();
+        boolean leads = member.status().server().filter(ServerView::leads).isPresent();
         Verdict verdict = Resync.judge(member.settings().identity().id(), known, serving, leads);
         String silence = silence(peers);
         return verdict.yes() || leads || silence.isEmpty()

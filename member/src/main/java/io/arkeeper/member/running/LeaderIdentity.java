@@ -38,8 +38,7 @@ public record LeaderIdentity(
 
     /** Empty unless this member leads, and while the identity is not known. */
     public Optional<EnsembleId> find() {
-        Optional<ServerView> leading =
-                server.get().filter(view -> view.serving() && view.role().equals("leader"));
+        Optional<ServerView> leading = server.get().filter(ServerView::leads);
         if (leading.isEmpty()) {
             return Optional.empty();
         }

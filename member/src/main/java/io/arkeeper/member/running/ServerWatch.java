@@ -5,6 +5,7 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Obstacle;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.DiskFinding;
@@ -109,12 +110,12 @@ public final class ServerWatch implements AutoCloseable {
 
     private String sentence(ServerView view) {
         String epoch = view.epoch().isPresent() ? " in epoch " + view.epoch().getAsLong() : "";
-        if (view.role().equals("leader")) {
+        if (view.role() == ServerRole.LEADER) {
             int voters = view.config().voters().size();
             return "leads %d %s%s".formatted(voters, voters == 1 ? "voter" : "voters", epoch);
         }
         String leader = view.leader().map(self::podName).orElse("a leader");
-        if (view.role().equals("observer")) {
+        if (view.role() == ServerRole.OBSERVER) {
             return "observes %s%s, without a vote".formatted(leader, epoch);
         }
         return view.config().isVoter(self.id())

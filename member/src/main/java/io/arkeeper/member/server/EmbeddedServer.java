@@ -4,6 +4,7 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.Failover;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Zxid;
@@ -420,12 +421,12 @@ public final class EmbeddedServer {
                 (long) id.value(), new QuorumServer(id.value(), nowhere, nowhere, nowhere, LearnerType.PARTICIPANT)));
     }
 
-    private static String role(QuorumPeer peer) {
+    private static ServerRole role(QuorumPeer peer) {
         return switch (peer.getPeerState()) {
-            case LEADING -> "leader";
-            case FOLLOWING -> "follower";
-            case OBSERVING -> "observer";
-            case LOOKING -> "looking";
+            case LEADING -> ServerRole.LEADER;
+            case FOLLOWING -> ServerRole.FOLLOWER;
+            case OBSERVING -> ServerRole.OBSERVER;
+            case LOOKING -> ServerRole.LOOKING;
         };
     }
 

@@ -2,13 +2,13 @@ package io.arkeeper.member.server;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.ServerRole;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
  * The embedded server at one moment.
  *
- * @param role {@code leader}, {@code follower}, {@code observer} or {@code looking}
  * @param leader the leader it follows, or itself
  * @param serving whether it serves clients as part of a quorum
  * @param epoch the current epoch
@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * @param differsSince the transaction after which its data first differed from the leader's; empty if they agree
  */
 public record ServerView(
-        String role,
+        ServerRole role,
         Optional<MemberId> leader,
         boolean serving,
         OptionalLong epoch,
@@ -27,4 +27,10 @@ public record ServerView(
         EnsembleConfig config,
         int connections,
         int znodes,
-        OptionalLong differsSince) {}
+        OptionalLong differsSince) {
+
+    /** Whether it is the leader and has a quorum. */
+    public boolean leads() {
+        return serving && role == ServerRole.LEADER;
+    }
+}

@@ -55,7 +55,7 @@ public final class LeaderLag implements Supplier<OptionalLong> {
         Optional<MemberId> leader = serving.flatMap(ServerView::leader);
         if (leader.isEmpty()) {
             measured = OptionalLong.empty();
-        } else if (serving.get().role().equals("leader")) {
+        } else if (serving.get().leads()) {
             measured = OptionalLong.of(0);
         } else if (isDue()) {
             executor.execute(() -> measured = measure(leader.get()));

@@ -1,5 +1,6 @@
 package io.arkeeper.member.status;
 
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.member.common.Versions;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.server.ServerView;
@@ -23,7 +24,12 @@ public final class StateMetrics {
                 "arkeeper_role",
                 "1, with the role that it has now",
                 List.of("role"),
-                () -> Map.of(List.of(server.get().map(ServerView::role).orElse("none")), 1));
+                () -> Map.of(
+                        List.of(server.get()
+                                .map(ServerView::role)
+                                .orElse(ServerRole.NONE)
+                                .label()),
+                        1));
         metrics.gauge(
                 "arkeeper_build_info",
                 "1, with the versions of Arkeeper and ZooKeeper",

@@ -7,6 +7,7 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
@@ -74,7 +75,7 @@ final class EnsembleIdRecorderTest {
     private Optional<ServerView> server() {
         EnsembleConfig config = EnsembleConfig.of(0, List.of());
         OptionalLong none = OptionalLong.empty();
-        return Optional.of(new ServerView("follower", leader, serving, none, none, config, 0, 0, none));
+        return Optional.of(new ServerView(ServerRole.FOLLOWER, leader, serving, none, none, config, 0, 0, none));
     }
 
     private static PeerStatement belongsTo(EnsembleId ensemble) {

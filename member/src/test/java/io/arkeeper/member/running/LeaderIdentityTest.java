@@ -6,6 +6,7 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Ports;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.forming.PeerStatement.Answered;
@@ -44,7 +45,7 @@ final class LeaderIdentityTest {
                         Set.of()));
     }
 
-    private Optional<EnsembleId> findAs(String role) {
+    private Optional<EnsembleId> findAs(ServerRole role) {
         OptionalLong none = OptionalLong.empty();
         ServerView view = new ServerView(role, Optional.of(SELF), true, none, none, THREE, 0, 0, none);
         return new LeaderIdentity(SELF, () -> Optional.of(view), () -> peers, AGREED::orElseThrow).find();
@@ -55,16 +56,16 @@ final class LeaderIdentityTest {
         answers(2, Optional.of(SELF), Optional.empty());
         answers(3, Optional.of(SELF), RECORDED);
 
-        assertThat(findAs("leader")).isEqualTo(RECORDED);
+        assertThat(findAs(ServerRole.LEADER)).isEqualTo(RECORDED);
     }
 
     @Test
     void aNewOneNeedsAMajorityWithoutOne_andMembersThatDoNotFollowHaveNoSay() {
         answers(3, Optional.empty(), RECORDED);
-        assertThat(findAs("leader")).isEmpty();
+        assertThat(findAs(ServerRole.LEADER)).isEmpty();
 
         answers(2, Optional.of(SELF), Optional.empty());
-        assertThat(findAs("leader")).isEqualTo(AGREED);
+        assertThat(findAs(ServerRole.LEADER)).isEqualTo(AGREED);
     }
 
     /** The leader of an old ensemble can have the id of the member that follows it. */
@@ -72,6 +73,6 @@ final class LeaderIdentityTest {
     void aFollowerProposesNothing() {
         answers(2, Optional.of(SELF), Optional.empty());
 
-        assertThat(findAs("follower")).isEmpty();
+        assertThat(findAs(ServerRole.FOLLOWER)).isEmpty();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Ports;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.membership.Scale;
 import io.arkeeper.member.server.ServerView;
@@ -39,7 +40,7 @@ final class SeatReleaseTest {
 
     private static ServerView serving(EnsembleConfig config) {
         return new ServerView(
-                "follower",
+                ServerRole.FOLLOWER,
                 Optional.empty(),
                 true,
                 OptionalLong.empty(),

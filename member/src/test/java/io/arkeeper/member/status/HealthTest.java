@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.Obstacle;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.member.server.ServerView;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class HealthTest {
 
     private void runs(boolean serving, String reason) {
         ServerView view = new ServerView(
-                serving ? "follower" : "looking",
+                serving ? ServerRole.FOLLOWER : ServerRole.LOOKING,
                 Optional.empty(),
                 serving,
                 OptionalLong.empty(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.member.server.ServerView;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,7 +18,7 @@ final class LeaderLagTest {
     private static final long EPOCH = 1L << 32;
 
     private final Queue<Runnable> questions = new ArrayDeque<>();
-    private Optional<ServerView> server = view("follower", true, EPOCH + 10);
+    private Optional<ServerView> server = view(ServerRole.FOLLOWER, true, EPOCH + 10);
     private OptionalLong leadersZxid = OptionalLong.of(EPOCH + 50);
     private long nanos;
     private final LeaderLag lag = new LeaderLag(
@@ -34,7 +35,7 @@ final class LeaderLagTest {
 
     @Test
     void aMemberAheadOfTheAnswer_hasNoLag() {
-        server = view("observer", true, EPOCH + 60);
+        server = view(ServerRole.OBSERVER, true, EPOCH + 60);
 
         assertThat(measured()).hasValue(0);
     }
@@ -50,9 +51,9 @@ final class LeaderLagTest {
 
     @Test
     void theLeaderHasNoLag_andAMemberThatDoesNotServeNoNumber() {
-        server = view("leader", true, EPOCH);
+        server = view(ServerRole.LEADER, true, EPOCH);
         assertThat(lag.get()).hasValue(0);
-        server = view("follower", false, EPOCH);
+        server = view(ServerRole.FOLLOWER, false, EPOCH);
         assertThat(lag.get()).isEmpty();
         assertThat(questions).isEmpty();
     }
@@ -64,7 +65,7 @@ final class LeaderLagTest {
         return lag.get();
     }
 
-    private static Optional<ServerView> view(String role, boolean serving, long zxid) {
+    private static Optional<ServerView> view(ServerRole role, boolean serving, long zxid) {
         return Optional.of(new ServerView(
                 role,
                 Optional.of(new MemberId(2)),

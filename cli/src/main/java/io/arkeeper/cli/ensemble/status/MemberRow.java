@@ -1,6 +1,7 @@
 package io.arkeeper.cli.ensemble.status;
 
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
@@ -30,7 +31,7 @@ public record MemberRow(
                 .put("name", name)
                 .putIfKnown("id", report.map(MemberReport::id))
                 .put("ready", ready)
-                .putIfKnown("role", report.map(MemberReport::role))
+                .putIfKnown("role", report.map(MemberReport::role).map(ServerRole::label))
                 .putIfKnown("epoch", report.flatMap(MemberReport::epoch))
                 .putIfKnown("zxid", report.flatMap(MemberReport::zxid))
                 .putIfKnown("configVersion", report.flatMap(MemberReport::configVersion))

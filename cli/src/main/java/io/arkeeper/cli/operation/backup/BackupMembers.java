@@ -7,6 +7,7 @@ import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
 import java.time.Duration;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ record BackupMembers(Ensemble client) {
     }
 
     private static boolean leads(MemberReport member) {
-        return member.role().equals("leader");
+        return member.role() == ServerRole.LEADER;
     }
 
     /** The voter whose pod reads the backup: if possible one that serves and does not lead. */

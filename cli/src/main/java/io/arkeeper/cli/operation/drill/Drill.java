@@ -11,6 +11,7 @@ import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.Stopwatch;
 import io.arkeeper.cli.operation.drill.DrillKeys.WriteGap;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
 import java.time.Duration;
@@ -219,6 +220,7 @@ public final class Drill {
                         + " "
                         + Optional.ofNullable(now.members().get(memberPod.name()))
                                 .map(MemberReport::role)
+                                .map(ServerRole::label)
                                 .orElse("no answer"))
                 .collect(Collectors.joining(", ")));
     }

@@ -12,6 +12,7 @@ import io.arkeeper.cli.local.LocalMembers;
 import io.arkeeper.cli.local.LocalProcess;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -118,7 +119,7 @@ final class RepairIT {
     private int follower() {
         List<String> names = instance().pods().stream().map(pod -> pod.pod()).toList();
         return names.indexOf(LocalMembers.ask(instance()).entrySet().stream()
-                .filter(member -> member.getValue().role().equals("follower"))
+                .filter(member -> member.getValue().role() == ServerRole.FOLLOWER)
                 .findFirst()
                 .orElseThrow()
                 .getKey());

@@ -1,0 +1,29 @@
+package io.arkeeper.core;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/** What a member's server does in the ensemble now. {@link Role} is what the configuration allows it to do. */
+public enum ServerRole {
+    LEADER,
+    FOLLOWER,
+    OBSERVER,
+    /** The server looks for a leader. */
+    LOOKING,
+    /** The server has not started. */
+    NONE,
+    /** A member of a newer version has reported a role that this version does not have. */
+    UNKNOWN;
+
+    public static ServerRole of(String label) {
+        return Arrays.stream(values())
+                .filter(role -> role.label().equals(label))
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    /** How it is written in JSON, metrics and tables. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -20,6 +20,7 @@
     <modules>
         <module>core</module>
         <module>member</module>
+        <module>member-tools</module>
         <module>bundle</module>
         <module>charts</module>
         <module>cli</module>
@@ -85,6 +86,11 @@
             <dependency>
                 <groupId>io.arkeeper</groupId>
                 <artifactId>arkeeper-member</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.arkeeper</groupId>
+                <artifactId>arkeeper-member-tools</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

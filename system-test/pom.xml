@@ -23,9 +23,9 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <!-- Only to be built first: the tests start its distribution as processes. -->
+            <!-- Only to be built first: the tests start the member's distribution as processes. -->
             <groupId>io.arkeeper</groupId>
-            <artifactId>arkeeper-member</artifactId>
+            <artifactId>arkeeper-member-tools</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

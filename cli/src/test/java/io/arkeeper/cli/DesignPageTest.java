@@ -21,7 +21,8 @@ final class DesignPageTest {
     private static final Path CHECKOUT = Path.of("..");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w+)(?:\\.\\w+\\(\\))?`");
     private static final Pattern COMMAND = Pattern.compile("`arkeeper ([a-z]+)");
-    private static final List<String> MODULES = List.of("core", "member", "bundle", "charts", "cli", "system-test");
+    private static final List<String> MODULES =
+            List.of("core", "member", "member-tools", "bundle", "charts", "cli", "system-test");
     private static final Set<String> OF_CURATOR = Set.of("EnsembleTracker");
 
     private static Set<String> classes(Path directory) throws IOException {
@@ -87,6 +88,7 @@ final class DesignPageTest {
     @Test
     void everyClassInZooKeepersPackagesIsNamed() throws IOException {
         assertThat(named("docs/design/zookeeper.md"))
-                .containsAll(classes(Path.of("member", "src", "main", "java", "org")));
+                .containsAll(classes(Path.of("member", "src", "main", "java", "org")))
+                .containsAll(classes(Path.of("member-tools", "src", "main", "java", "org")));
     }
 }

@@ -42,7 +42,7 @@ final class RealMembersIT {
     @BeforeAll
     static void theMemberMustHaveBeenBuilt() throws IOException {
         assertThat(new MemberDistribution(MEMBER).isBuilt())
-                .as("build the member first: mvn -pl core,member package")
+                .as("build the member first: mvn -pl member-tools -am package")
                 .isTrue();
         MemberTraining.train(new MemberDistribution(MEMBER));
     }

@@ -3,6 +3,7 @@ package io.arkeeper.member;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -62,21 +63,8 @@ final class ArchitectureTest {
     }
 
     @Test
-    void theLineClientKnowsNothingOfTheMember() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.arkeeper.member.client")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "io.arkeeper.member.start",
-                        "io.arkeeper.member.running",
-                        "io.arkeeper.member.repair",
-                        "io.arkeeper.member.status",
-                        "io.arkeeper.member.server..",
-                        "io.arkeeper.member.disk",
-                        "io.arkeeper.member.http")
-                .check(MEMBER);
+    void otherProgramsThanTheServerAreInMemberTools() {
+        methods().that().haveName("main").should().beDeclaredIn(Main.class).check(MEMBER);
     }
 
     /** Those in ZooKeeper's packages too. */

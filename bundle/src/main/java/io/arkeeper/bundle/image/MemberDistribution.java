@@ -33,6 +33,7 @@ record MemberDistribution(
 
     static final String ZOOKEEPER = "zookeeper";
     private static final String MEMBER = "arkeeper-member";
+    private static final String TOOLS = "arkeeper-member-tools";
     private static final String HOME = "@HOME@";
 
     static MemberDistribution read(Path directory) throws IOException {
@@ -41,7 +42,7 @@ record MemberDistribution(
         if (!Files.isDirectory(lib) || !Files.isRegularFile(arguments)) {
             throw new BundleFailure(
                     BundleFailure.Kind.BAD_INPUT,
-                    "%s is not a distribution of the member, expected lib/ and member.args; build the module member first"
+                    "%s is not a distribution of the member, expected lib/ and member.args; build the modules member and member-tools first"
                             .formatted(directory));
         }
         List<Path> own = new ArrayList<>();
@@ -54,13 +55,17 @@ record MemberDistribution(
             }
         }
         List<Path> all = Stream.concat(own.stream(), other.stream()).toList();
+        // Java ignores a missing jar on the class path, so an image without the tools would start but could not
+        // restore.
+        version(all, TOOLS, lib);
+        String version = version(all, MEMBER, lib);
         return new MemberDistribution(
                 own,
                 other,
                 Files.readAllLines(arguments),
-                version(all, MEMBER, lib),
+                version,
                 version(all, ZOOKEEPER, lib),
-                builtAt(all));
+                builtAt(lib.resolve(MEMBER + "-" + version + ".jar")));
     }
 
     private static String version(List<Path> jars, String name, Path lib) {
@@ -74,11 +79,7 @@ record MemberDistribution(
                         BundleFailure.Kind.BAD_INPUT, "%s has no %s-VERSION.jar".formatted(lib, name)));
     }
 
-    private static Instant builtAt(List<Path> jars) throws IOException {
-        Path member = jars.stream()
-                .filter(jar -> jar.getFileName().toString().startsWith(MEMBER))
-                .findFirst()
-                .orElseThrow();
+    private static Instant builtAt(Path member) throws IOException {
         try (ZipFile zip = new ZipFile(member.toFile())) {
             return Optional.ofNullable(zip.getEntry("META-INF/MANIFEST.MF"))
                     .map(ZipEntry::getTimeLocal)

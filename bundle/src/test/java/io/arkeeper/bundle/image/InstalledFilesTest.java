@@ -36,6 +36,7 @@ class InstalledFilesTest {
             jar.putNextEntry(manifest);
             jar.closeEntry();
         }
+        Files.writeString(lib.resolve("arkeeper-member-tools-0.1.0.jar"), "tools");
         Files.writeString(lib.resolve("zookeeper-3.9.5.jar"), "zookeeper");
         Files.writeString(directory.resolve("member.args"), """
                 # A comment
@@ -66,6 +67,7 @@ class InstalledFilesTest {
         assertThat(summary(new MemberFiles(MemberDistribution.read(directory), true).tree()))
                 .containsEntry(
                         "opt/arkeeper/lib/zookeeper-3.9.5.jar", "-> ../../zookeeper-3.9.5/lib/zookeeper-3.9.5.jar")
+                .containsEntry("opt/arkeeper/lib/arkeeper-member-tools-0.1.0.jar", "tools")
                 .containsEntry("opt/arkeeper/member.args", """
                         -XX:AOTCache=/opt/arkeeper/member.aot
                         -XX:+UseG1GC
@@ -104,12 +106,20 @@ class InstalledFilesTest {
     }
 
     @Test
+    void aDistributionWithoutTheToolsIsRefused() throws IOException {
+        Files.delete(directory.resolve("lib/arkeeper-member-tools-0.1.0.jar"));
+
+        assertThatThrownBy(() -> MemberDistribution.read(directory))
+                .hasMessageEndingWith("has no arkeeper-member-tools-VERSION.jar");
+    }
+
+    @Test
     void aFolderWithoutADistributionIsRefused() {
         Path elsewhere = directory.resolve("lib");
 
         assertThatThrownBy(() -> MemberDistribution.read(elsewhere))
                 .hasMessage(
-                        "%s is not a distribution of the member, expected lib/ and member.args; build the module member first",
+                        "%s is not a distribution of the member, expected lib/ and member.args; build the modules member and member-tools first",
                         elsewhere);
     }
 

@@ -197,6 +197,7 @@ final class MeasurementsTest {
                 "charts/src/test",
                 "cli/src/test",
                 "member/src/test",
+                "member-tools/src/test",
                 "system-test/src/test")) {
             if (test.getParent().endsWith("systemtest/kube")
                     || asks.matcher(Files.readString(test)).find()) {

@@ -46,7 +46,7 @@ final class RepairIT {
     @BeforeEach
     void threeMembersWithAcknowledgedWrites() throws IOException {
         assertThat(MEMBER.isBuilt())
-                .as("build the member first: mvn -pl core,member package")
+                .as("build the member first: mvn -pl member-tools -am package")
                 .isTrue();
         MemberTraining.train(MEMBER);
         assertThat(up().exitCode()).isEqualTo(ExitCode.OK);

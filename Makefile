@@ -18,7 +18,8 @@ build: ## Compile and package all modules, without tests
 	@$(MVN) -q -T2 -DskipTests package
 
 # nice: beside tests it takes only the processor time that they leave. flock: one at a time writes target/error-prone.
-check: ## Check the formatting, and compile with Error Prone
+check: ## Check the formatting, lint shell and JavaScript, and compile with Error Prone
+	@nice -n 19 scripts/lint
 	@mkdir -p .arkeeper-build && source scripts/jdk && find_jdk && nice -n 19 $$(command -v flock >/dev/null && \
 	    echo flock .arkeeper-build/check.lock) mvn -B -ntp -q -Perror-prone -Dmdep.skip=true test-compile spotless:check
 
@@ -38,6 +39,7 @@ test-zookeeper: build ## Run ZooKeeper's own tests of the classes that the membe
 
 format: ## Format all sources
 	@$(MVN) -q spotless:apply
+	@scripts/lint format
 
 generate: ## Rewrite the chart's files/values.json and table of values, its golden files, the alerts' files, and docs/commands.md
 	@$(MVN) -q package -pl charts,cli -am -Dchecks.skip=true -Dgroups=generate -Dgenerate=true \

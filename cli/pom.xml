@@ -66,7 +66,7 @@
             <groupId>io.fabric8</groupId>
             <artifactId>kubernetes-httpclient-jdk</artifactId>
         </dependency>
-        <!-- The console's pages: Preact with templates, and charts. Pages and JarCatalog have their versions, too. -->
+        <!-- The console's pages: Preact with templates, and charts. Pages, JarCatalog and scripts/linters have their versions, too. -->
         <dependency>
             <groupId>org.mvnpm</groupId>
             <artifactId>htm</artifactId>

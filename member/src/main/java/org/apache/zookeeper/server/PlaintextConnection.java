@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server;
 
+import io.arkeeper.member.server.internals.Speedup;
 import io.arkeeper.member.server.requests.AddressedConnection;
 import io.arkeeper.member.server.requests.MalformedInput;
 import java.io.IOException;
@@ -72,7 +73,7 @@ public abstract class PlaintextConnection extends NIOServerCnxn implements Addre
         if (holdable.keepsOutput(xid, () -> super.sendBuffer(parts))) {
             return;
         }
-        if (parts.length > 1 && xid != ClientCnxn.NOTIFICATION_XID && hasNothingElseToDo()) {
+        if (Speedup.SEND_NOW.on && parts.length > 1 && xid != ClientCnxn.NOTIFICATION_XID && hasNothingElseToDo()) {
             sendNow(parts);
         } else {
             super.sendBuffer(parts);
@@ -121,7 +122,7 @@ public abstract class PlaintextConnection extends NIOServerCnxn implements Addre
             hasReadRequest = false;
             super.doIO(key);
             requests++;
-        } while (hasReadRequest && receives && key.isValid() && requests < MOST_AT_ONCE);
+        } while (Speedup.READ_AHEAD.on && hasReadRequest && receives && key.isValid() && requests < MOST_AT_ONCE);
         ByteBuffer buffer = incomingBuffer;
         waitsFor(
                 buffer.capacity() > Integer.BYTES

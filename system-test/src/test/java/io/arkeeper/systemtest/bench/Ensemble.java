@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
@@ -31,7 +32,11 @@ final class Ensemble implements AutoCloseable {
      * @param tls for clients and between servers
      * @param environment of members without TLS
      */
-    record Setup(Path home, String heap, boolean tls, Map<String, String> environment) {
+    record Setup(Path home, String heap, boolean tls, Map<String, String> environment, UnaryOperator<String> words) {
+        Setup(Path home, String heap, boolean tls, Map<String, String> environment) {
+            this(home, heap, tls, environment, word -> word);
+        }
+
         Setup(Path home, String heap, boolean tls) {
             this(home, heap, tls, Map.of());
         }
@@ -63,8 +68,9 @@ final class Ensemble implements AutoCloseable {
 
     private void start() throws IOException {
         for (int ordinal = 0; ordinal < SERVERS; ordinal++) {
-            servers.add(Server.start(
-                    command(ordinal), Commands.address(subnet, ordinal), directory.resolve(ordinal + ".log")));
+            ProcessBuilder command = command(ordinal);
+            command.command().replaceAll(setup.words());
+            servers.add(Server.start(command, Commands.address(subnet, ordinal), directory.resolve(ordinal + ".log")));
         }
         for (Server server : servers) {
             server.millisUntilServing();

@@ -90,6 +90,7 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
                         }
                     }
                 };
+        commitProcessor.workerPool = new SwitchedReads();
         commitProcessor.start();
         ProposalRequestProcessor proposals = new ProposalRequestProcessor(this, commitProcessor);
         proposals.initialize();

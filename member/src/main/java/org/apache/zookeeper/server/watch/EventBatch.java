@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server.watch;
 
+import io.arkeeper.member.server.internals.Speedup;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class EventBatch {
 
     /** Sends it at once if this thread has no batch. */
     static void send(Watcher watcher, Event event) {
-        if (CURRENT.isBound()) {
+        if (Speedup.EVENT_BATCH.on && CURRENT.isBound()) {
             CURRENT.get()
                     .events
                     .computeIfAbsent(watcher, _ -> new ArrayList<>())

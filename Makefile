@@ -74,9 +74,6 @@ bench-handover: ## Measure the time without a leader, beside plain ZooKeeper
 bench-load: ## Measure throughput, beside plain ZooKeeper
 	@scripts/bench load
 
-bench-parts: ## Measure what each part for speed or memory gains alone
-	@scripts/bench parts
-
 bench-watches: ## Measure the delivery and the heap of watches, beside plain ZooKeeper
 	@scripts/bench watches
 

@@ -1,6 +1,5 @@
 package org.apache.zookeeper.server;
 
-import io.arkeeper.member.server.internals.Speedup;
 import io.arkeeper.member.server.requests.AddressedConnection;
 import io.arkeeper.member.server.requests.MalformedInput;
 import java.io.IOException;
@@ -73,7 +72,7 @@ public abstract class PlaintextConnection extends NIOServerCnxn implements Addre
         if (holdable.keepsOutput(xid, () -> super.sendBuffer(parts))) {
             return;
         }
-        if (Speedup.SEND_NOW.on && parts.length > 1 && xid != ClientCnxn.NOTIFICATION_XID && hasNothingElseToDo()) {
+        if (parts.length > 1 && xid != ClientCnxn.NOTIFICATION_XID && hasNothingElseToDo()) {
             sendNow(parts);
         } else {
             super.sendBuffer(parts);
@@ -122,7 +121,7 @@ public abstract class PlaintextConnection extends NIOServerCnxn implements Addre
             hasReadRequest = false;
             super.doIO(key);
             requests++;
-        } while (Speedup.READ_AHEAD.on && hasReadRequest && receives && key.isValid() && requests < MOST_AT_ONCE);
+        } while (hasReadRequest && receives && key.isValid() && requests < MOST_AT_ONCE);
         ByteBuffer buffer = incomingBuffer;
         waitsFor(
                 buffer.capacity() > Integer.BYTES

@@ -21,7 +21,6 @@ public record Bench(List<String> given) {
                     case "handover" -> HandoverBench.report(member, work, bench.number(0, 5));
                     case "load" -> LoadBench.report(member, work, bench.number(0, 15));
                     case "watches" -> WatchesBench.report(member, work, bench.number(0, 51));
-                    case "parts" -> PartsBench.report(member, work, bench.number(0, 15));
                     case "join" -> JoinBench.report(member, work, bench.or("10000", "100000", "1000000"));
                     case "adopt" -> AdoptBench.report(member, work, bench.or("1000", "100000", "1000000"));
                     case "backup" -> BackupBench.report(member, work, bench.number(0, 3), bench.number(1, 1_000_000));

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
@@ -32,11 +31,7 @@ final class Ensemble implements AutoCloseable {
      * @param tls for clients and between servers
      * @param environment of members without TLS
      */
-    record Setup(Path home, String heap, boolean tls, Map<String, String> environment, UnaryOperator<String> words) {
-        Setup(Path home, String heap, boolean tls, Map<String, String> environment) {
-            this(home, heap, tls, environment, word -> word);
-        }
-
+    record Setup(Path home, String heap, boolean tls, Map<String, String> environment) {
         Setup(Path home, String heap, boolean tls) {
             this(home, heap, tls, Map.of());
         }
@@ -68,9 +63,8 @@ final class Ensemble implements AutoCloseable {
 
     private void start() throws IOException {
         for (int ordinal = 0; ordinal < SERVERS; ordinal++) {
-            ProcessBuilder command = command(ordinal);
-            command.command().replaceAll(setup.words());
-            servers.add(Server.start(command, Commands.address(subnet, ordinal), directory.resolve(ordinal + ".log")));
+            servers.add(Server.start(
+                    command(ordinal), Commands.address(subnet, ordinal), directory.resolve(ordinal + ".log")));
         }
         for (Server server : servers) {
             server.millisUntilServing();

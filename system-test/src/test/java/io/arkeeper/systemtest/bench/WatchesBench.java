@@ -29,10 +29,10 @@ final class WatchesBench {
 
     private WatchesBench() {}
 
-    record Delivery(double millis, double processorMillis) {}
+    private record Delivery(double millis, double processorMillis) {}
 
     /** An ensemble with its watching sessions, and one session at the leader that changes the znodes. */
-    record Watched(Ensemble ensemble, ZooKeeper writer, WatchingSessions sessions) implements AutoCloseable {
+    private record Watched(Ensemble ensemble, ZooKeeper writer, WatchingSessions sessions) implements AutoCloseable {
         static Watched of(Ensemble ensemble) throws Exception {
             List<Server> servers = ensemble.servers();
             ZooKeeper writer = ensemble.connect(IntStream.range(0, servers.size())
@@ -116,7 +116,7 @@ final class WatchesBench {
         }
     }
 
-    static List<String> paths(int session) {
+    private static List<String> paths(int session) {
         return IntStream.range(0, HELD)
                 .mapToObj(i -> "/services/" + (10_000 + session) + "/instance-" + (10_000 + i))
                 .toList();
@@ -129,7 +129,7 @@ final class WatchesBench {
         return row("heap for each of a million watches, bytes: " + shape, bytes::get);
     }
 
-    static double heap(Ensemble ensemble, IntFunction<List<String>> paths) throws IOException {
+    private static double heap(Ensemble ensemble, IntFunction<List<String>> paths) throws IOException {
         try (WatchingSessions sessions = new WatchingSessions(ensemble.servers(), SESSIONS)) {
             long before = liveHeapBytes(ensemble);
             sessions.watchAbsent(paths);

@@ -1,7 +1,6 @@
 package io.arkeeper.member.server.clients;
 
 import io.arkeeper.member.server.internals.PrivateField;
-import io.arkeeper.member.server.internals.Speedup;
 import java.lang.invoke.VarHandle;
 import org.apache.zookeeper.server.NIOServerCnxn;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
@@ -27,7 +26,7 @@ public final class SessionWorkers extends WorkerService {
 
     @Override
     public void schedule(WorkRequest work) {
-        if (!Speedup.SESSION_WORKERS.on || ((NIOServerCnxn) CONNECTION.get(work)).getSessionId() == 0) {
+        if (((NIOServerCnxn) CONNECTION.get(work)).getSessionId() == 0) {
             super.schedule(work);
         } else {
             inThisThread.schedule(work);

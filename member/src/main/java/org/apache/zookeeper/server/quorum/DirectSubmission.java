@@ -1,6 +1,5 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.server.internals.Speedup;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.zookeeper.server.Request;
@@ -32,7 +31,7 @@ final class DirectSubmission extends RequestThrottler {
             if (getMaxRequests() > 0 || ZooKeeperServer.getThrottledOpWaitTime() > 0) {
                 queues = true;
             }
-            if (queues || !Speedup.DIRECT_SUBMISSION.on) {
+            if (queues) {
                 super.submitRequest(request);
             } else if (!request.mustDrop()) {
                 submit(request);

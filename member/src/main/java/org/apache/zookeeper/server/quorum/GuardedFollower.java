@@ -118,7 +118,6 @@ final class GuardedFollower extends RetryingFollower {
         protected void setupRequestProcessors() {
             commitProcessor = new CommitProcessor(
                     new FinalRequestProcessor(this), Long.toString(getServerId()), true, getZooKeeperServerListener());
-            commitProcessor.workerPool = new SwitchedReads();
             commitProcessor.start();
             SendAckRequestProcessor acknowledgements = new SendAckRequestProcessor(getFollower());
             RequestForwarder forwarder = new RequestForwarder(this, commitProcessor, acknowledgements);

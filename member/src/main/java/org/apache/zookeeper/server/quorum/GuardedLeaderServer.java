@@ -90,7 +90,6 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
                         }
                     }
                 };
-        commitProcessor.workerPool = new SwitchedReads();
         commitProcessor.start();
         ProposalRequestProcessor proposals = new ProposalRequestProcessor(this, commitProcessor);
         proposals.initialize();

@@ -1,6 +1,5 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.server.internals.Speedup;
 import java.io.Flushable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +36,7 @@ final class RequestForwarder extends FollowerRequestProcessor {
 
     /** Called for each packet to the leader. If it is true, this processor flushes the connection soon. */
     static boolean flushesLater() {
-        if (Speedup.REQUEST_FORWARDER.on && Thread.currentThread() instanceof RequestForwarder forwarder) {
+        if (Thread.currentThread() instanceof RequestForwarder forwarder) {
             forwarder.sinceUnsent = Math.max(1, forwarder.sinceUnsent);
             return true;
         }
@@ -46,7 +45,7 @@ final class RequestForwarder extends FollowerRequestProcessor {
 
     @Override
     public void processRequest(Request request) {
-        if (!Speedup.REQUEST_FORWARDER.on || !isRead(request.type) || unfinished.get() > 0) {
+        if (!isRead(request.type) || unfinished.get() > 0) {
             super.processRequest(request);
             return;
         }

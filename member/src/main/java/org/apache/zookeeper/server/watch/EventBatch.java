@@ -1,6 +1,5 @@
 package org.apache.zookeeper.server.watch;
 
-import io.arkeeper.member.server.internals.Speedup;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -47,7 +46,7 @@ public final class EventBatch {
 
     /** Sends it at once if this thread has no batch. */
     static void send(Watcher watcher, Event event) {
-        if (Speedup.EVENT_BATCH.on && CURRENT.isBound()) {
+        if (CURRENT.isBound()) {
             CURRENT.get()
                     .events
                     .computeIfAbsent(watcher, _ -> new ArrayList<>())

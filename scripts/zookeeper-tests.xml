@@ -77,7 +77,7 @@
                     <systemPropertyVariables>
                         <build.test.dir>${project.build.directory}</build.test.dir>
                         <zookeeper.DigestAuthenticationProvider.superDigest>super:D/InIHSb7yEEbrWz8b9l71RjZJU=</zookeeper.DigestAuthenticationProvider.superDigest>
-                        <zookeeper.watchManagerName>org.apache.zookeeper.server.watch.CompactWatchManager</zookeeper.watchManagerName>
+                        <zookeeper.watchManagerName>io.arkeeper.member.server.watch.CompactWatchManager</zookeeper.watchManagerName>
                     </systemPropertyVariables>
                     <!-- Those of the tree, its snapshots, digests and watches, and of reading records; but none that needs
                          JMockit's agent or files that the jar lacks. -->

@@ -246,6 +246,10 @@ initTicks: 10
 # -- Ticks that a follower may fall behind before the leader disconnects it.
 syncTicks: 5
 
+# -- Use ZooKeeper's own request path, watches and elections, which are slower, and keep the member's guards and limits.
+# It turns both values of failover off.
+stockZooKeeper: false
+
 failover:
   # -- Replace a leader that a majority has not heard for one tick, or for a fifth of syncTicks if that is longer, at least 1 s.
   # Off: wait for syncTicks, as ZooKeeper does.

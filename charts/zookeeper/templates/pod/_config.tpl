@@ -48,12 +48,18 @@ Usage: chroots.properties: | {{- include "zookeeper.chroots" . | nindent 4 }}
 {{- end -}}
 
 {{/*
-Values of extraConfig that have no effect, one sentence per line.
+Values of extraConfig that have no effect or remove a guard, one sentence per line.
 */}}
 {{- define "zookeeper.warnings.extraConfig" -}}
 {{- $fixed := .generated.fixedKeys -}}
+{{- $guards := .generated.guardKeys -}}
 {{- range $key, $value := .Values.extraConfig -}}
 {{- $text := include "zookeeper.scalar" $value -}}
+{{- with get $guards (trimPrefix "zookeeper." $key) -}}
+{{- if regexMatch (printf "^(%s)$" .removedBy) (trim $text) }}
+extraConfig.{{ $key }} is '{{ $text }}', which removes a guard: {{ .loss }}.
+{{- end -}}
+{{- end -}}
 {{- with get $fixed (trimPrefix "zookeeper." $key) -}}
 {{- if not (has (lower $text) (list "true" "yes")) }}
 extraConfig.{{ $key }} is '{{ $text }}', which has no effect: {{ . }}; remove it.

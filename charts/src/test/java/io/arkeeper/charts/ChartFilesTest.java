@@ -8,6 +8,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.arkeeper.core.FixedKeys;
+import io.arkeeper.core.GuardKeys;
 import io.arkeeper.core.OwnedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,8 @@ class ChartFilesTest {
         return "{\"defaults\": " + lines(defaults) + ",\n\"schema\": " + lines(schema.remove("properties"), schema)
                 + ",\n\"member\": "
                 + MemberValue.all().stream().map(GSON::toJson).collect(Collectors.joining(",\n", "[\n", "\n]"))
-                + ",\n\"ownedKeys\": " + lines(OwnedKeys.all()) + ",\n\"fixedKeys\": " + lines(FixedKeys.all()) + "}\n";
+                + ",\n\"ownedKeys\": " + lines(OwnedKeys.all()) + ",\n\"fixedKeys\": " + lines(FixedKeys.all())
+                + ",\n\"guardKeys\": " + lines(GuardKeys.all()) + "}\n";
     }
 
     /** The schema as JSON, with its properties at the end, one per line. */
@@ -54,7 +56,7 @@ class ChartFilesTest {
         return rest.substring(0, rest.length() - 1) + ",\n\"properties\": " + lines(properties.getAsJsonObject()) + "}";
     }
 
-    private static String lines(Map<String, String> texts) {
+    private static String lines(Map<String, ?> texts) {
         return lines(GSON.toJsonTree(new TreeMap<>(texts)).getAsJsonObject());
     }
 

@@ -134,6 +134,8 @@ class NotesTest {
                     claimRetention: {whenDeleted: Delete} | claimRetention.whenDeleted=Delete: helm uninstall deletes all data.
                     imagePullPolicy: Always          | imagePullPolicy=Always: pods cannot start while the registry is unreachable, even if the nodes have the image.
                     extraConfig: {leaderServes: 'no', extendedTypesEnabled: true} | extraConfig.leaderServes is 'no', which has no effect: it is always 'yes', because the leader adds and removes members as a client of its own client port; remove it.
+                    extraConfig: {zookeeper.forceSync: 'no', nio.numWorkerThreads: 10} | extraConfig.zookeeper.forceSync is 'no', which removes a guard: a power loss can lose acknowledged writes.
+                    extraConfig: {digest.enabled: false} | extraConfig.digest.enabled is 'false', which removes a guard: a member whose data differ from the leader's is not noticed.
                     """)
     void riskySetting_hasAWarning(String values, String warning) throws Exception {
         assertThat(warnings(values)).containsExactly(warning);

@@ -13,6 +13,7 @@ import java.util.List;
 public record Failover(boolean detectSilence, boolean holdConnections) {
 
     public static final Failover DEFAULT = new Failover(true, true);
+    public static final Failover OFF = new Failover(false, false);
 
     /** Healthy members pause for a good part of this, as for a garbage collection. */
     private static final Duration SHORTEST_SILENCE = Duration.ofSeconds(1);

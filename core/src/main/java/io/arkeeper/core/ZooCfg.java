@@ -102,9 +102,10 @@ public record ZooCfg(
         }
     }
 
-    /** The further keys that have no effect, a sentence each. */
-    public List<String> ignored() {
-        return FixedKeys.ignored(others);
+    /** A sentence for each further key that has no effect or removes a guard. */
+    public List<String> warnings() {
+        return Stream.concat(FixedKeys.ignored(others).stream(), GuardKeys.warnings(others).stream())
+                .toList();
     }
 
     /**

@@ -133,9 +133,9 @@ class ZooCfgTest {
                 .doesNotContain("=" + given.toUpperCase(Locale.ROOT))
                 .containsOnlyOnce(key.replace("zookeeper.", ""));
         if (instead == null) {
-            assertThat(zooCfg.ignored()).isEmpty();
+            assertThat(zooCfg.warnings()).isEmpty();
         } else {
-            assertThat(zooCfg.ignored())
+            assertThat(zooCfg.warnings())
                     .singleElement()
                     .asString()
                     .startsWith("extraConfig.%s is '%s', which has no effect: it is always '%s', because "
@@ -164,5 +164,28 @@ class ZooCfgTest {
                 .hasMessage("extraConfig.dataDir cannot be set; remove it, the volume is mounted where the member"
                         + " expects it\nextraConfig.server.1 cannot be set; remove it, members connect to each other"
                         + " by their DNS names");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "serverCnxnFactory, org.apache.zookeeper.server.NettyServerCnxnFactory, true",
+        "zookeeper.forceSync, no, true",
+        "forceSync, yes, false",
+        "digest.enabled, False, true",
+        "digest.enabled, true, false",
+        "nio.numWorkerThreads, 0, true",
+        "nio.numWorkerThreads, 10, false",
+        "multiRead.maxResponseBytes, -1, true",
+        "observerMasterPort, 2191, true",
+        "observerMasterPort, 0, false"
+    })
+    void aKeyThatRemovesAGuardTakesEffect_withAWarning(String key, String given, boolean warns) {
+        ZooCfg zooCfg = with(key, given);
+
+        assertThat(zooCfg.text("/data", "/log", "/dynamic", false, Map.of())).contains(key + "=" + given);
+        assertThat(zooCfg.warnings())
+                .hasSize(warns ? 1 : 0)
+                .allMatch(text ->
+                        text.startsWith("extraConfig.%s is '%s', which removes a guard: ".formatted(key, given)));
     }
 }

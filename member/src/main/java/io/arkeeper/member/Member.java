@@ -312,7 +312,7 @@ public final class Member {
                         settings.bindAddress().isEmpty(),
                         keys);
         own.configs().writeZooCfg(text);
-        settings.zooCfg().ignored().forEach(LOG::warn);
+        settings.zooCfg().warnings().forEach(LOG::warn);
     }
 
     private void serve(MemberDisk own) {
@@ -332,7 +332,8 @@ public final class Member {
                         auth.logins(),
                         superusers,
                         settings.zooCfg().limits(),
-                        fence),
+                        fence,
+                        settings.options().stockZooKeeper()),
                 adoption.current(),
                 applyFailures::whileRunning);
         server = Optional.of(embedded);

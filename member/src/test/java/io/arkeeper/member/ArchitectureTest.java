@@ -1,5 +1,6 @@
 package io.arkeeper.member;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -13,7 +14,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.arkeeper.member.server.internals.ZooKeeperFields;
 import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
 import org.junit.jupiter.api.Test;
 
 /** Which package may see what. */
@@ -77,12 +82,39 @@ final class ArchitectureTest {
                 .check(MEMBER);
     }
 
+    /** These stand for ZooKeeper's own classes, so any package of the server may use them. */
+    private static boolean opensZooKeeper(JavaClass type) {
+        return type.getName()
+                .matches(
+                        "org[.]apache[.].*[.](\\w+Access|NioConnection|CustomFileTxnSnapLog|DataNode|NodeHashMapImpl)([$].*)?");
+    }
+
+    @Test
+    void whatOpensZooKeeperUsesNoClassOfTheMemberButItsCollections() {
+        noClasses()
+                .that(describe("open ZooKeeper", ArchitectureTest::opensZooKeeper))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("io.arkeeper..").and(not(resideInAnyPackage("..server.tree"))))
+                .check(MEMBER);
+    }
+
+    @Test
+    void oneClassReflectsOnZooKeeper() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(ZooKeeperFields.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(Field.class, VarHandle.class, MethodHandles.class)
+                .check(MEMBER);
+    }
+
     private static final class MemberPackages implements SliceAssignment {
 
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
             String name = type.getPackageName();
-            return name.equals(MEMBER_ITSELF) || name.startsWith("io.arkeeper.core")
+            return opensZooKeeper(type) || name.equals(MEMBER_ITSELF) || name.startsWith("io.arkeeper.core")
                     ? SliceIdentifier.ignore()
                     : SliceIdentifier.of(name);
         }

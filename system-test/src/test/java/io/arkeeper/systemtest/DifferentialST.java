@@ -75,7 +75,7 @@ final class DifferentialST {
     @Test
     void throughAnElectionAndTheEndOfSessions() throws Exception {
         List<String> compared =
-                compare(1, false, List.of(MOVE_SESSION, KILL_LEADER, EXPIRE_SESSION, CLOSE_SESSION), 50);
+                compare(1, false, "{}", List.of(MOVE_SESSION, KILL_LEADER, EXPIRE_SESSION, CLOSE_SESSION), 50);
 
         assertThat(String.join("\n", compared))
                 .as("what the requests have caused")
@@ -95,11 +95,23 @@ final class DifferentialST {
         }
         Collections.shuffle(disruptions, new Random(seed));
 
-        assertThat(compare(seed, tls, disruptions, 300)).hasSizeGreaterThan(300 * disruptions.size());
+        assertThat(compare(seed, tls, "{}", disruptions, 300)).hasSizeGreaterThan(300 * disruptions.size());
     }
 
-    private List<String> compare(long seed, boolean tls, List<Disruption> disruptions, int between) throws Exception {
-        TestRelease release = TestRelease.of(Servers.COUNT).with(VALUES);
+    @ParameterizedTest(name = "TLS: {0}")
+    @ValueSource(booleans = {false, true})
+    @Tag("long")
+    void throughEachDisruption_withStockZooKeeper(boolean tls) throws Exception {
+        long seed = Long.getLong("differential.seed", System.currentTimeMillis());
+        List<Disruption> disruptions = List.of(Disruption.values());
+
+        assertThat(compare(seed, tls, "{stockZooKeeper: true}", disruptions, 100))
+                .hasSizeGreaterThan(100 * disruptions.size());
+    }
+
+    private List<String> compare(long seed, boolean tls, String values, List<Disruption> disruptions, int between)
+            throws Exception {
+        TestRelease release = TestRelease.of(Servers.COUNT).with(VALUES).with(values);
         ZKClientConfig config = new ZKClientConfig();
         Optional<ClientFiles> keys = Optional.empty();
         if (tls) {

@@ -4,7 +4,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.server.LeaderTerm;
 import io.arkeeper.member.server.files.LogTail;
 import io.arkeeper.member.server.files.TreeExport;
-import io.arkeeper.member.server.store.GuardedDatabase;
+import io.arkeeper.member.server.store.GuardedTxnSnapLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import org.apache.zookeeper.txn.TxnHeader;
 final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
     private static final Instant START = Instant.parse("2026-03-01T00:00:00Z");
 
-    private final GuardedDatabase files;
+    private final GuardedTxnSnapLog files;
     private final DataTree tree;
     private Duration passed = Duration.ZERO;
     private Duration clockAhead = Duration.ZERO;
@@ -42,7 +42,7 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
 
     private TestLeader(Path volume, DataTree tree) throws IOException {
         this.tree = tree;
-        files = new GuardedDatabase(
+        files = new GuardedTxnSnapLog(
                 volume.resolve("log").toFile(), volume.resolve("data").toFile(), _ -> {});
     }
 

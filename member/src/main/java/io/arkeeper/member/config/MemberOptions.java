@@ -10,16 +10,25 @@ import io.arkeeper.member.log.LogLevel;
  *
  * @param events whether changes of the membership are reported as Events in Kubernetes
  * @param markUnreachable whether the leader marks the pods of unreachable members as not ready
+ * @param stockZooKeeper whether requests, watches and elections take ZooKeeper's own path, which turns {@code failover} off
  */
 public record MemberOptions(
-        LogLevel logLevel, LogFormat logFormat, boolean events, boolean markUnreachable, Failover failover) {
+        LogLevel logLevel,
+        LogFormat logFormat,
+        boolean events,
+        boolean markUnreachable,
+        boolean stockZooKeeper,
+        Failover failover) {
 
     public static MemberOptions read(MemberProperties given) {
+        boolean stock = given.truth("stockZooKeeper", false);
+        Failover failover = Failover.read(given);
         return new MemberOptions(
                 given.choice("logLevel", LogLevel.INFO),
                 given.choice("logFormat", LogFormat.TEXT),
                 given.truth("events", false),
                 given.truth("markUnreachable", false),
-                Failover.read(given));
+                stock,
+                stock ? Failover.OFF : failover);
     }
 }

@@ -21,12 +21,16 @@ import io.arkeeper.member.server.clients.ReadThreads;
 import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.NotApplied;
 import io.arkeeper.member.server.files.SkippedTransactions;
+import io.arkeeper.member.server.internals.ZooKeeperFields;
 import io.arkeeper.member.server.limits.ClientAnswerMemory;
 import io.arkeeper.member.server.login.DigestScheme;
 import io.arkeeper.member.server.login.Superuser;
+import io.arkeeper.member.server.peer.MemberDatabase;
+import io.arkeeper.member.server.peer.PeerOptions;
 import io.arkeeper.member.server.process.ProcessContext;
 import io.arkeeper.member.server.stats.SessionHoldings;
 import io.arkeeper.member.server.store.ServerFailures;
+import io.arkeeper.member.server.watch.CompactWatchManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -60,7 +64,6 @@ import org.apache.zookeeper.server.quorum.ReadOnlyZooKeeperServer;
 import org.apache.zookeeper.server.quorum.Vote;
 import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
 import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
-import org.apache.zookeeper.server.watch.CompactWatchManager;
 
 /**
  * ZooKeeper's quorum peer inside this process.
@@ -132,7 +135,7 @@ public final class EmbeddedServer {
     public void shutPlaintext() {
         GuardedPeer running = peer;
         if (running != null) {
-            running.shutPlaintext();
+            running.parts().admission().shutPlaintext();
         }
     }
 
@@ -144,8 +147,11 @@ public final class EmbeddedServer {
     public void run() {
         context.install();
         Superuser.install();
-        CompactWatchManager.install();
-        ReadThreads.choose(Runtime.getRuntime().availableProcessors());
+        ZooKeeperFields.resolve();
+        if (!context.stockZooKeeper()) {
+            CompactWatchManager.install();
+            ReadThreads.choose(Runtime.getRuntime().availableProcessors());
+        }
         EmbeddedConfig config = new EmbeddedConfig(clients, metrics);
         try {
             config.parse(zooCfg.toString());
@@ -176,7 +182,9 @@ public final class EmbeddedServer {
         } catch (IOException | AdminServerException e) {
             throw new MemberFailure(MemberExit.UNEXPECTED, "the server could not start (%s)".formatted(e), e);
         } catch (NotApplied e) {
-            Optional.ofNullable(peer).ifPresent(GuardedPeer::clearDatabase); // the process stays
+            Optional.ofNullable(peer)
+                    .flatMap(GuardedPeer::database)
+                    .ifPresent(MemberDatabase::clear); // the process stays
             throw notApplied(e);
         } catch (RuntimeException e) {
             boolean loading = peer != null && !peer.isAlive();
@@ -335,7 +343,7 @@ public final class EmbeddedServer {
     }
 
     private static ServerView view(GuardedPeer peer) {
-        peer.checkApplyThread();
+        Optional.ofNullable(peer.getActiveServer()).ifPresent(peer.parts().applyThread()::check);
         ZooKeeperServer server = peer.getActiveServer();
         boolean serving = serves(server);
         return new ServerView(
@@ -349,7 +357,7 @@ public final class EmbeddedServer {
                         ? 0
                         : server.getServerCnxnFactory().getNumAliveConnections(),
                 server == null ? 0 : server.getZKDatabase().getNodeCount(),
-                peer.differsSince());
+                peer.database().orElseThrow().differsSince());
     }
 
     /** FileTxnSnapLog's restore of an empty disk says -1 until the leader has sent everything. */
@@ -471,21 +479,17 @@ public final class EmbeddedServer {
     private final class Main extends QuorumPeerMain {
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
-            peer = adoption.isPresent()
-                    ? new AdoptingPeer(
-                            adoption.get(),
-                            bindAddress,
-                            () -> stopped,
-                            foreign,
-                            security,
-                            context.blockedMembers(),
-                            new Failures())
-                    : new GuardedPeer(
-                            bindAddress, () -> stopped, foreign, security, context.blockedMembers(), new Failures());
-            peer.setFailover(failover);
-            peer.setRecordsClients(recordsClients);
-            peer.setInbox(activity.inbox());
-            peer.fence(context.fenced());
+            PeerOptions own = new PeerOptions(
+                    bindAddress,
+                    foreign,
+                    security,
+                    failover,
+                    context,
+                    recordsClients,
+                    activity.inbox(),
+                    new Failures(),
+                    () -> stopped);
+            peer = adoption.isPresent() ? new AdoptingPeer(adoption.get(), own) : new GuardedPeer(own);
             return peer;
         }
     }

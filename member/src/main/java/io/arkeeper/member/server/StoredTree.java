@@ -2,6 +2,7 @@ package io.arkeeper.member.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.member.server.store.CountingTree;
 import io.arkeeper.member.server.tree.ChildNames;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.server.CountingTree;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 

@@ -85,12 +85,12 @@ public final class NodeHashMapImpl implements NodeHashMap {
         return nodes.entries();
     }
 
-    Optional<DataNode> get(byte[] path) {
+    public Optional<DataNode> get(byte[] path) {
         return nodes.get(path);
     }
 
     /** @param path not the root */
-    int countBelow(String path) {
+    public int countBelow(String path) {
         return nodes.countStartingWith((path + "/").getBytes(UTF_8));
     }
 

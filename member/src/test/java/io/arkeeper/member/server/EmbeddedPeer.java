@@ -2,30 +2,22 @@ package io.arkeeper.member.server;
 
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.core.Limits;
-import io.arkeeper.member.auth.Logins;
 import io.arkeeper.member.metrics.Metrics;
-import io.arkeeper.member.server.admission.QuorumSecurity;
-import io.arkeeper.member.server.limits.BlockedAddresses;
-import io.arkeeper.member.server.process.ProcessContext;
-import io.arkeeper.member.superuser.SuperuserSessions;
+import io.arkeeper.member.server.peer.PeerOptions;
 import io.arkeeper.member.testing.NoForeignEnsembles;
-import io.arkeeper.member.testing.NoServerFailures;
+import io.arkeeper.member.testing.TestPeers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
-import org.apache.zookeeper.server.quorum.Holding;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
@@ -38,6 +30,7 @@ public final class EmbeddedPeer extends QuorumPeerMain {
     private final int id;
     private final String furtherKeys;
     private GuardedPeer peer;
+    private volatile boolean fencesAll;
 
     private EmbeddedPeer(Path data, int id, String furtherKeys) {
         this.data = data;
@@ -93,22 +86,11 @@ public final class EmbeddedPeer extends QuorumPeerMain {
                 data.resolve("zoo.cfg"),
                 "dataDir=%s\ntickTime=2000\ninitLimit=10\nsyncLimit=10\nadmin.enableServer=false\ndb.autocreate=true\n%s%s"
                         .formatted(data, furtherKeys, serverLines()));
-        new ProcessContext(
-                        Optional.empty(),
-                        Logins.NONE,
-                        new SuperuserSessions("test", System::nanoTime, new SecureRandom(), sentence -> {}),
-                        Limits.DEFAULT,
-                        _ -> false)
-                .install();
+        PeerOptions options = TestPeers.options(new NoForeignEnsembles(), _ -> fencesAll);
+        options.context().install();
         EmbeddedConfig config = new EmbeddedConfig(new InetSocketAddress(address(id), 2181), Metrics.ofProcess());
         config.parse(zooCfg.toString());
-        peer = new GuardedPeer(
-                Optional.empty(),
-                () -> false,
-                new NoForeignEnsembles(),
-                QuorumSecurity.PLAINTEXT,
-                BlockedAddresses.of(0),
-                new NoServerFailures());
+        peer = new GuardedPeer(options);
         Thread.ofPlatform().daemon().name("server-" + id).start(() -> {
             try {
                 runFromConfig(config);
@@ -139,6 +121,10 @@ public final class EmbeddedPeer extends QuorumPeerMain {
         return peer;
     }
 
+    void fenceAll(boolean all) {
+        fencesAll = all;
+    }
+
     boolean leads() {
         return peer.leader != null;
     }
@@ -148,7 +134,7 @@ public final class EmbeddedPeer extends QuorumPeerMain {
     }
 
     boolean canHold() {
-        return Holding.isPossibleAt(peer);
+        return peer.parts().held().canHold();
     }
 
     ZooKeeper client() throws IOException, InterruptedException {

@@ -8,7 +8,6 @@ import io.arkeeper.member.testing.LogLines;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.apache.zookeeper.server.quorum.GuardedPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,7 @@ final class FenceIT {
         EmbeddedPeer member = servers.get(ofMember);
         EmbeddedPeer old = servers.get(ofOldPod);
         try (LogLines log = LogLines.of(ConnectionFilter.class.getName())) {
-            ((GuardedPeer) member.peer()).fence(_ -> true);
+            member.fenceAll(true);
             old.stop();
             servers.getLast().stop();
             await().atMost(Duration.ofSeconds(30)).until(() -> !member.serves());
@@ -44,7 +43,7 @@ final class FenceIT {
                     .untilAsserted(() -> assertThat(List.of(member, old))
                             .allMatch(server -> server.peer().getPeerState() == ServerState.LOOKING));
 
-            ((GuardedPeer) member.peer()).fence(_ -> false);
+            member.fenceAll(false);
             await().atMost(Duration.ofSeconds(60)).until(() -> member.serves() && old.serves());
         } finally {
             member.stop();

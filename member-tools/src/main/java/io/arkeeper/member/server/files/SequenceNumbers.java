@@ -1,5 +1,6 @@
 package io.arkeeper.member.server.files;
 
+import io.arkeeper.member.server.requests.CounterAdvance;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import org.apache.jute.InputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.data.StatPersisted;
-import org.apache.zookeeper.server.CounterAdvance;
 import org.apache.zookeeper.server.ReferenceCountedACLCache;
 import org.apache.zookeeper.server.util.SerializeUtils;
 import org.apache.zookeeper.txn.CreateTTLTxn;

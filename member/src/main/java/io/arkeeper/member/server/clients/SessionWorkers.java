@@ -1,10 +1,8 @@
 package io.arkeeper.member.server.clients;
 
-import io.arkeeper.member.server.internals.PrivateField;
-import java.lang.invoke.VarHandle;
-import org.apache.zookeeper.server.NIOServerCnxn;
-import org.apache.zookeeper.server.NIOServerCnxnFactory;
+import io.arkeeper.member.server.internals.ZooKeeperFields;
 import org.apache.zookeeper.server.WorkerService;
+import org.apache.zookeeper.server.WorkerService.WorkRequest;
 
 /**
  * Lets the selector's own thread read and write the plaintext connections that have a session.
@@ -12,32 +10,23 @@ import org.apache.zookeeper.server.WorkerService;
  * <p>ZooKeeper passes every connection that is ready to a pool of threads, and back. Connections without a session still
  * go there, because the answer to a four-letter command and the question to the leader about a session can block.
  */
-public final class SessionWorkers extends WorkerService {
+final class SessionWorkers extends WorkerService {
 
     private static final String NAME = "NIOWorker"; // as ZooKeeper's
-    private static final VarHandle CONNECTION = PrivateField.of(workOfSelector(), "cnxn", NIOServerCnxn.class);
 
     private final WorkerService inThisThread = new WorkerService(NAME, 0, false);
 
     /** @param threads for connections without a session */
-    public SessionWorkers(int threads) {
+    SessionWorkers(int threads) {
         super(NAME, threads, false);
     }
 
     @Override
     public void schedule(WorkRequest work) {
-        if (((NIOServerCnxn) CONNECTION.get(work)).getSessionId() == 0) {
+        if (ZooKeeperFields.readyConnection(work).getSessionId() == 0) {
             super.schedule(work);
         } else {
             inThisThread.schedule(work);
-        }
-    }
-
-    private static Class<?> workOfSelector() {
-        try {
-            return Class.forName(NIOServerCnxnFactory.class.getName() + "$IOWorkRequest");
-        } catch (ClassNotFoundException e) {
-            throw new LinkageError("ZooKeeper's NIOServerCnxnFactory has changed", e);
         }
     }
 }

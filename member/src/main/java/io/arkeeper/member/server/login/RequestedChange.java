@@ -7,13 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.jute.Record;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.MultiOperationRecord;
+import org.apache.zookeeper.MultiResponse;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.CreateTTLRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.ReconfigRequest;
+import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
@@ -90,5 +94,19 @@ public record RequestedChange(int id, Optional<String> change) {
             case OpCode.check -> "check";
             default -> "operation " + type;
         };
+    }
+
+    /** The name of the answer's error code; for a {@code multi}, that of its first operation that failed. */
+    public static String result(ReplyHeader header, Record answer) {
+        int error = header.getErr();
+        if (error == Code.OK.intValue() && answer instanceof MultiResponse parts) {
+            for (OpResult part : parts) {
+                if (error == Code.OK.intValue() && part instanceof OpResult.ErrorResult failed) {
+                    error = failed.getErr();
+                }
+            }
+        }
+        Code code = Code.get(error);
+        return code == null ? "error " + error : code.name();
     }
 }

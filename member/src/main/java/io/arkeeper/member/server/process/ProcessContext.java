@@ -19,6 +19,7 @@ import java.util.function.Predicate;
  * @param blockedClients which addresses are blocked from the client ports
  * @param blockedMembers which addresses are blocked from the ports between members
  * @param fenced which addresses belong to replaced pods
+ * @param stockZooKeeper whether requests, watches and elections take ZooKeeper's own path
  */
 public record ProcessContext(
         Optional<TlsStore> tls,
@@ -26,7 +27,8 @@ public record ProcessContext(
         SuperuserSessions superusers,
         BlockedAddresses blockedClients,
         BlockedAddresses blockedMembers,
-        Predicate<InetAddress> fenced) {
+        Predicate<InetAddress> fenced,
+        boolean stockZooKeeper) {
 
     private static volatile Optional<ProcessContext> current = Optional.empty();
 
@@ -36,14 +38,16 @@ public record ProcessContext(
             Logins logins,
             SuperuserSessions superusers,
             Limits limits,
-            Predicate<InetAddress> fenced) {
+            Predicate<InetAddress> fenced,
+            boolean stockZooKeeper) {
         this(
                 tls,
                 logins,
                 superusers,
                 BlockedAddresses.of(limits.malformedPerSecond()),
                 BlockedAddresses.of(limits.malformedPerSecond()),
-                fenced);
+                fenced,
+                stockZooKeeper);
     }
 
     public void install() {

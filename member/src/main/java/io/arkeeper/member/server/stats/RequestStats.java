@@ -2,11 +2,10 @@ package io.arkeeper.member.server.stats;
 
 import io.arkeeper.member.activity.Event;
 import io.arkeeper.member.activity.Inbox;
-import io.arkeeper.member.server.internals.PrivateField;
+import io.arkeeper.member.server.internals.ZooKeeperFields;
 import io.arkeeper.member.server.requests.Callers;
 import io.arkeeper.member.server.requests.ReadableRequests;
 import java.io.IOException;
-import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
@@ -28,7 +27,6 @@ import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SyncRequest;
 import org.apache.zookeeper.server.Request;
-import org.apache.zookeeper.server.RequestRecord;
 import org.apache.zookeeper.server.ServerStats;
 import org.apache.zookeeper.server.ZooKeeperServer;
 
@@ -39,7 +37,6 @@ import org.apache.zookeeper.server.ZooKeeperServer;
  * It has parsed the request by then, so reading the path costs nothing.
  */
 public final class RequestStats extends ServerStats {
-    private static final VarHandle RECORD = PrivateField.of(Request.class, "request", RequestRecord.class);
     private static final int HEADERS = 4 * Integer.BYTES; // two lengths, and the request's xid and type
 
     /** The request whose answer this thread is about to send. */
@@ -92,14 +89,13 @@ public final class RequestStats extends ServerStats {
             return; // the answer is a watch event, or belongs to a ping or a login
         }
         answering.request = null;
-        RequestRecord record = (RequestRecord) RECORD.get(request);
         boolean isOfSession = request.type == OpCode.createSession || request.type == OpCode.closeSession;
         inbox.add(new Event.Answered(
                 Callers.of(request.authInfo == null ? request.cnxn.getAuthInfo() : request.authInfo),
                 request.sessionId,
                 path(request),
                 isOfSession || ReadableRequests.isChange(request.type),
-                (long) HEADERS + answerBytes + (record == null || isOfSession ? 0 : record.limit()),
+                (long) HEADERS + answerBytes + (isOfSession ? 0 : ZooKeeperFields.length(request)),
                 answering.latencyMillis));
     }
 

@@ -2,12 +2,12 @@ package io.arkeeper.member.server.stats;
 
 import io.arkeeper.member.activity.Holdings;
 import io.arkeeper.member.activity.Holdings.Holder;
-import io.arkeeper.member.server.internals.PrivateField;
+import io.arkeeper.member.server.internals.ZooKeeperFields;
 import io.arkeeper.member.server.requests.Callers;
-import java.lang.invoke.VarHandle;
+import io.arkeeper.member.server.watch.CompactWatchManager;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +17,8 @@ import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
-import org.apache.zookeeper.server.watch.CompactWatchManager;
 import org.apache.zookeeper.server.watch.IWatchManager;
+import org.apache.zookeeper.server.watch.WatchAccess;
 import org.apache.zookeeper.server.watch.WatchManager;
 
 /**
@@ -26,10 +26,6 @@ import org.apache.zookeeper.server.watch.WatchManager;
  * ZooKeeper's own reports copy each path while requests wait, and leave out the watches of children.
  */
 public final class SessionHoldings {
-    private static final VarHandle DATA_WATCHES = PrivateField.of(DataTree.class, "dataWatches", IWatchManager.class);
-    private static final VarHandle CHILD_WATCHES = PrivateField.of(DataTree.class, "childWatches", IWatchManager.class);
-    private static final VarHandle EPHEMERALS = PrivateField.of(DataTree.class, "ephemerals", Map.class);
-    private static final VarHandle WATCHED = PrivateField.of(WatchManager.class, "watch2Paths", Map.class);
 
     private SessionHoldings() {}
 
@@ -40,8 +36,8 @@ public final class SessionHoldings {
                 .filter(Objects::nonNull)
                 .map(ServerCnxnFactory::getConnections)
                 .forEach(ofPort -> ofPort.forEach(connections::add));
-        Optional<List<Holder>> watchers = watches(DATA_WATCHES.get(tree)).flatMap(data -> watches(
-                        CHILD_WATCHES.get(tree))
+        List<IWatchManager> managers = ZooKeeperFields.watchManagers(tree);
+        Optional<List<Holder>> watchers = watches(managers.getFirst()).flatMap(data -> watches(managers.getLast())
                 .map(children -> holders(connections, each -> data.applyAsInt(each) + children.applyAsInt(each))));
         return new Holdings(
                 connections.size(),
@@ -59,26 +55,18 @@ public final class SessionHoldings {
     }
 
     /** Empty for a manager that cannot count the watches of a connection. */
-    private static Optional<ToIntFunction<ServerCnxn>> watches(Object manager) {
+    private static Optional<ToIntFunction<ServerCnxn>> watches(IWatchManager manager) {
         return switch (manager) {
             case CompactWatchManager compact -> Optional.of(compact::size);
-            case WatchManager plain -> Optional.of(connection -> watches(plain, connection));
+            case WatchManager plain -> Optional.of(connection -> WatchAccess.size(plain, connection));
             default -> Optional.empty();
         };
     }
 
-    private static int watches(WatchManager manager, ServerCnxn connection) {
-        synchronized (manager) {
-            return ((Map<?, ?>) WATCHED.get(manager)).get(connection) instanceof Map<?, ?> paths ? paths.size() : 0;
-        }
-    }
-
     private static int ephemerals(DataTree tree, long session) {
-        if (((Map<?, ?>) EPHEMERALS.get(tree)).get(session) instanceof Set<?> paths) {
-            synchronized (paths) {
-                return paths.size();
-            }
+        Set<?> paths = ZooKeeperFields.ephemerals(tree, session).orElseGet(HashSet::new);
+        synchronized (paths) {
+            return paths.size();
         }
-        return 0;
     }
 }

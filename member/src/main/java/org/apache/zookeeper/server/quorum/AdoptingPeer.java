@@ -6,16 +6,11 @@ import io.arkeeper.core.report.SwitchOrder;
 import io.arkeeper.member.adopt.FollowedDatabase;
 import io.arkeeper.member.adopt.LeaderLink;
 import io.arkeeper.member.adopt.MemberAdoption;
-import io.arkeeper.member.server.admission.ForeignEnsembles;
-import io.arkeeper.member.server.admission.QuorumSecurity;
 import io.arkeeper.member.server.clients.DelayableConnections;
-import io.arkeeper.member.server.limits.BlockedAddresses;
-import io.arkeeper.member.server.store.ServerFailures;
+import io.arkeeper.member.server.peer.PeerOptions;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
@@ -41,17 +36,8 @@ public final class AdoptingPeer extends GuardedPeer implements FollowedDatabase 
     private final MemberAdoption adoption;
     private volatile boolean following;
 
-    /** The other parameters are those of {@link GuardedPeer}. */
-    public AdoptingPeer(
-            MemberAdoption adoption,
-            Optional<InetAddress> bindAddress,
-            BooleanSupplier stopped,
-            ForeignEnsembles foreign,
-            QuorumSecurity security,
-            BlockedAddresses blocked,
-            ServerFailures failures)
-            throws SaslException {
-        super(bindAddress, stopped, foreign, security, blocked, failures);
+    public AdoptingPeer(MemberAdoption adoption, PeerOptions options) throws SaslException {
+        super(options);
         this.adoption = adoption;
         this.following = adoption.phase() != AdoptionPhase.SWITCHED;
     }

@@ -1,18 +1,14 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.server.admission.ConnectionFilter;
-import io.arkeeper.member.server.admission.ElectionMessageParser;
 import io.arkeeper.member.server.admission.Notifications;
-import java.net.InetSocketAddress;
+import io.arkeeper.member.server.election.ElectionCalls;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.apache.zookeeper.metrics.CounterSet;
+import org.apache.zookeeper.server.quorum.QuorumCnxManager.Message;
 
 /**
  * The election port behind a {@link ConnectionFilter}, and the connections to the election ports of other members.
@@ -27,15 +23,10 @@ import org.apache.zookeeper.metrics.CounterSet;
  */
 final class ElectionPort extends QuorumCnxManager {
 
-    private static final Duration RECENTLY = Duration.ofSeconds(3); // an election repeats its calls within 2 s
-
     private final GuardedPeer peer;
     private final ConnectionFilter filter;
     private final Map<SendWorker, Long> silentSince = new HashMap<>(); // used by the thread that reads votes
-    private final CounterSet refused = GuardedPeer.refused();
-    private final Map<Long, InetSocketAddress> calling = new ConcurrentHashMap<>();
-    private final Set<Long> callingTwice = ConcurrentHashMap.newKeySet();
-    private final Map<Long, Long> calledAt = new ConcurrentHashMap<>(); // nanoseconds
+    private final ElectionCalls calls = new ElectionCalls();
 
     ElectionPort(GuardedPeer peer) {
         super(
@@ -49,7 +40,7 @@ final class ElectionPort extends QuorumCnxManager {
                 peer.quorumCnxnThreadsSize,
                 peer.isQuorumSaslAuthEnabled());
         this.peer = peer;
-        this.filter = peer.filter("election", new ElectionMessageParser());
+        this.filter = peer.parts.admission().electionPort();
     }
 
     private static int timeout(QuorumPeer peer) {
@@ -59,51 +50,29 @@ final class ElectionPort extends QuorumCnxManager {
 
     /** Repeats a recent call that led to no connection, because the server has another address now. */
     void callAgain(long sid) {
-        Long last = calledAt.get(sid);
-        if (last != null && System.nanoTime() - last < RECENTLY.toNanos() && !shutdown) {
+        if (calls.wasWantedRecently(sid) && !shutdown) {
             connectOne(sid);
         }
     }
 
-    /**
-     * ZooKeeper calls a server once at a time, and a call to a deleted pod's address lasts until its timeout. A call to
-     * another address does not wait for that.
-     */
     @Override
     public boolean initiateConnectionAsync(MultipleAddresses address, Long sid) {
         if (peer.getView().containsKey(sid)) {
-            calledAt.put(sid, System.nanoTime());
+            calls.wanted(sid);
         }
-        InetSocketAddress first = calling.get(sid);
-        if (first == null || first.equals(address.getOne())) {
-            return super.initiateConnectionAsync(address, sid);
-        }
-        if (callingTwice.add(sid)) {
-            Thread.ofPlatform().daemon().name("election-call-" + sid).start(() -> {
-                try {
-                    call(address, sid);
-                } finally {
-                    callingTwice.remove(sid);
-                }
-            });
-        }
-        return true;
+        return calls.second(sid, address.getOne(), () -> call(address, sid))
+                || super.initiateConnectionAsync(address, sid);
     }
 
     /** In a thread of its own, which may wait. */
     @Override
     public void initiateConnection(MultipleAddresses address, Long sid) {
-        calling.put(sid, address.getOne());
-        try {
-            call(address, sid);
-        } finally {
-            calling.remove(sid);
-        }
+        calls.first(sid, address.getOne(), () -> call(address, sid));
     }
 
     private void call(MultipleAddresses address, Long sid) {
-        if (!peer.isFenced(address.getOne())) {
-            peer.connecting(sid, () -> super.initiateConnection(address, sid));
+        if (peer.parts.admission().mayCall(address.getOne())) {
+            peer.parts.tls().calling(sid, () -> super.initiateConnection(address, sid));
         }
     }
 
@@ -125,21 +94,13 @@ final class ElectionPort extends QuorumCnxManager {
     public Message pollRecvQueue(long timeout, TimeUnit unit) throws InterruptedException {
         Message message = super.pollRecvQueue(timeout, unit);
         closeSilent(Optional.ofNullable(message).map(heard -> heard.sid));
-        if (message == null) {
-            return null;
-        }
-        if (!Notifications.readable(message.buffer)) {
-            refused.inc("election_notification");
+        if (message == null || !peer.parts.admission().admitsVote(message.buffer)) {
             return null; // as if the time had passed
-        }
-        if (Notifications.config(message.buffer).filter(peer::isForeign).isPresent()) {
-            refused.inc("election_stranger");
-            return null;
         }
         if (!peer.isRunning()) {
             return null; // the answer would be that this server leads or follows, which it has just stopped doing
         }
-        peer.hear(message.sid, Notifications.vote(message.buffer));
+        peer.parts.quorumWait().hear(message.sid, Notifications.vote(message.buffer));
         return message;
     }
 
@@ -159,7 +120,7 @@ final class ElectionPort extends QuorumCnxManager {
             SendWorker connection = senderWorkerMap.get(voter);
             if (connection != null
                     && now - silentSince.computeIfAbsent(connection, _ -> now)
-                            > peer.syncTime().toNanos()) {
+                            > peer.parts.rules().syncTime().toNanos()) {
                 connection.finish();
             }
         }

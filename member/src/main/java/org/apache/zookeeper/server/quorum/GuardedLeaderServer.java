@@ -1,20 +1,21 @@
 package org.apache.zookeeper.server.quorum;
 
-import io.arkeeper.member.server.requests.ReadableRequests;
-import io.arkeeper.member.server.stats.RequestStats;
+import io.arkeeper.member.server.hold.AppliedRequest;
+import io.arkeeper.member.server.hold.HoldableConnection;
+import io.arkeeper.member.server.hold.SessionMoves;
+import io.arkeeper.member.server.peer.ServerHooks;
+import io.arkeeper.member.server.requests.CheckedPrepRequestProcessor;
+import io.arkeeper.member.server.requests.ClientRecorder;
+import io.arkeeper.member.server.requests.OrderedSync;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.proto.RequestHeader;
-import org.apache.zookeeper.server.CheckedPrepRequestProcessor;
-import org.apache.zookeeper.server.ClientRecorder;
 import org.apache.zookeeper.server.ContainerManager;
 import org.apache.zookeeper.server.FinalRequestProcessor;
-import org.apache.zookeeper.server.HoldableConnection;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.RequestProcessor;
 import org.apache.zookeeper.server.RequestRecord;
-import org.apache.zookeeper.server.RequestThrottler;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
 import org.apache.zookeeper.server.ServerStats;
@@ -23,7 +24,7 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 
 /**
  * The leader's server with two request processors replaced: {@link CheckedPrepRequestProcessor} prepares the requests,
- * and {@link OrderedSyncLeader} orders the {@code sync} of the leader's own clients.
+ * and {@link OrderedSync} orders the {@code sync} of the leader's own clients.
  *
  * <p>ZooKeeper's {@link LeaderZooKeeperServer} builds the chain of processors in one method, so this class builds the
  * whole chain again. The {@link ContainerManager}, which deletes empty containers, is created here too because it sends
@@ -34,34 +35,36 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
  */
 final class GuardedLeaderServer extends LeaderZooKeeperServer {
 
-    private final ReadableRequests readable = new ReadableRequests();
-    private final SessionMoves moves = new SessionMoves(this);
+    final SessionMoves moves = new SessionMoves(this);
     private final GuardedPeer peer;
-    private final ClientRecorder clients;
-    private final ServerStats stats;
+    final ClientRecorder clients;
+    private final ServerHooks hooks;
     private Optional<ContainerManager> containers = Optional.empty();
 
     GuardedLeaderServer(FileTxnSnapLog files, GuardedPeer self) throws IOException {
         super(files, self, self.getZkDb());
         peer = self;
-        clients = new ClientRecorder(self.recordsClients());
-        stats = RequestStats.of(this, self.inbox());
+        clients = new ClientRecorder(self.parts.options().recordsClients());
+        hooks = new ServerHooks(this, self.parts);
     }
 
     @Override
     public ServerStats serverStats() {
-        return stats;
+        return hooks.stats();
     }
 
     @Override
     public void loadData() throws IOException, InterruptedException {
-        if (getZKDatabase().isInitialized()
-                && (awaitsFirstLeader() || (peer.hasServed() && !hasNodesOfEndedSessions()))) {
+        if (getZKDatabase().isInitialized() && (awaitsFirstLeader() || needsNoSnapshot())) {
             // Clients would wait for ZooKeeper's snapshot here. The transaction log has everything.
             setZxid(getZKDatabase().getDataTreeLastProcessedZxid());
         } else {
             super.loadData();
         }
+    }
+
+    private boolean needsNoSnapshot() {
+        return !peer.parts.options().isStock() && peer.hasServed() && !hasNodesOfEndedSessions();
     }
 
     private boolean awaitsFirstLeader() {
@@ -95,7 +98,7 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
         proposals.initialize();
         prepRequestProcessor = new CheckedPrepRequestProcessor(this, proposals, clients);
         prepRequestProcessor.start();
-        firstProcessor = OrderedSyncLeader.inOrder(new LeaderRequestProcessor(this, prepRequestProcessor));
+        firstProcessor = OrderedSync.before(new LeaderRequestProcessor(this, prepRequestProcessor));
         containers = Optional.of(new ContainerManager(
                 getZKDatabase(),
                 prepRequestProcessor,
@@ -107,13 +110,13 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
 
     @Override
     public void finishSessionInit(ServerCnxn connection, boolean valid) {
-        HoldableConnection.beginsSession(connection, valid);
+        hooks.sessionBegins(connection, valid);
         super.finishSessionInit(connection, valid);
     }
 
     @Override
     public void processPacket(ServerCnxn connection, RequestHeader header, RequestRecord request) throws IOException {
-        if (HoldableConnection.admits(connection, header, request)) {
+        if (hooks.admits(connection, header, request)) {
             super.processPacket(connection, header, request);
         }
     }
@@ -121,7 +124,7 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
     /** A client of the leader connects again. */
     @Override
     protected void revalidateSession(ServerCnxn connection, long session, int timeout) throws IOException {
-        if (!peer.holdsConnections()) {
+        if (!peer.parts.rules().holdsConnections()) {
             super.revalidateSession(connection, session, timeout);
             return;
         }
@@ -134,30 +137,17 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
         });
     }
 
-    ClientRecorder clients() {
-        return clients;
-    }
-
-    SessionMoves moves() {
-        return moves;
-    }
-
-    @Override
-    protected RequestThrottler createRequestThrottler() {
-        return new DirectSubmission(this);
-    }
-
     @Override
     public void submitRequestNow(Request request) {
         if (HoldableConnection.needsLeader(request.type)) {
             moves.beforeOrdered(request.sessionId);
         }
-        super.submitRequestNow(readable.orError(request));
+        super.submitRequestNow(hooks.checked(request));
     }
 
     @Override
     public ZooKeeperServerListener getZooKeeperServerListener() {
-        return peer.applyThread().listener(super.getZooKeeperServerListener());
+        return hooks.listener(super.getZooKeeperServerListener());
     }
 
     @Override
@@ -170,6 +160,6 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
     protected synchronized void shutdownComponents() {
         containers.ifPresent(ContainerManager::stop);
         super.shutdownComponents();
-        peer.held().awaitEndOf(this);
+        hooks.stopped();
     }
 }

@@ -3,9 +3,8 @@ package org.apache.zookeeper.server.quorum;
 import io.arkeeper.core.adopt.OldServer;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.adopt.LeaderLink;
-import io.arkeeper.member.server.requests.ReadableRequests;
+import io.arkeeper.member.server.peer.ServerHooks;
 import io.arkeeper.member.server.requests.RequestsOf34;
-import io.arkeeper.member.server.stats.RequestStats;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -44,24 +43,23 @@ final class OldLeaderFollower extends Follower {
     }
 
     private static FollowerZooKeeperServer server(GuardedPeer peer, LeaderLink link) throws IOException {
-        ReadableRequests readable = new ReadableRequests();
         return new FollowerZooKeeperServer(peer.getTxnFactory(), peer, peer.getZkDb()) {
-            private final ServerStats stats = RequestStats.of(this, peer.inbox());
+            private final ServerHooks hooks = new ServerHooks(this, peer.parts);
 
             @Override
             public ServerStats serverStats() {
-                return stats;
+                return hooks.stats();
             }
 
             @Override
             public void submitRequestNow(Request request) {
-                Request checked = readable.orError(request);
+                Request checked = hooks.checked(request);
                 super.submitRequestNow(link.isVersion34() ? RequestsOf34.orError(checked) : checked);
             }
 
             @Override
             public ZooKeeperServerListener getZooKeeperServerListener() {
-                return peer.applyThread().listener(super.getZooKeeperServerListener());
+                return hooks.listener(super.getZooKeeperServerListener());
             }
         };
     }

@@ -23,8 +23,8 @@ import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
  */
 class RetryingFollower extends Follower {
 
-    private static final int FIRST_TRY_MS = 250;
-    static final int LONGEST_TRY_MS = 1_000; // three times the longest round trip on earth
+    private static final int FIRST_ATTEMPT_MS = 250;
+    static final int MAX_ATTEMPT_MS = 1_000; // three times the longest round trip on earth
 
     private final Duration timeout;
     private final BooleanSupplier leaderIsThere;
@@ -71,6 +71,6 @@ class RetryingFollower extends Follower {
 
     /** How long the next try may take, in milliseconds. */
     static int longest(int triesBefore) {
-        return Math.min(FIRST_TRY_MS << Math.min(triesBefore, 8), LONGEST_TRY_MS);
+        return Math.min(FIRST_ATTEMPT_MS << Math.min(triesBefore, 8), MAX_ATTEMPT_MS);
     }
 }

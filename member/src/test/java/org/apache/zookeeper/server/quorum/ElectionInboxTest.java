@@ -2,11 +2,13 @@ package org.apache.zookeeper.server.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.member.server.election.Ballots;
+import io.arkeeper.member.server.election.Ballots.Ballot;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.apache.zookeeper.server.quorum.ElectionInbox.Ballot;
 import org.apache.zookeeper.server.quorum.FastLeaderElection.Notification;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.junit.jupiter.api.Test;
@@ -24,7 +26,9 @@ final class ElectionInboxTest {
     private int looks;
     private int looksUntilItEnds = Integer.MAX_VALUE;
     private final ElectionInbox ballots = new ElectionInbox(
-            Duration.ofSeconds(FINAL_WAIT_SECONDS), () -> OWN, () -> Set.of(1L, 2L), this::isLost, () -> votes);
+            Duration.ofSeconds(FINAL_WAIT_SECONDS),
+            new Ballots(() -> OWN, () -> Set.of(1L, 2L), this::isLost),
+            () -> votes);
 
     @Test
     void doesNotWaitWhereEveryOtherVoterHasVotedForTheSame() throws InterruptedException {
@@ -76,7 +80,9 @@ final class ElectionInboxTest {
             hear(vote);
 
             assertThat(finalPoll()).isNull();
-            assertThat(looks).as("%s", Ballot.of(vote)).isEqualTo(2);
+            assertThat(looks)
+                    .as("%s", List.of(vote.leader, vote.zxid, vote.peerEpoch, vote.electionEpoch))
+                    .isEqualTo(2);
         }
     }
 

@@ -2,11 +2,9 @@ package org.apache.zookeeper.server.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.member.server.admission.QuorumSecurity;
-import io.arkeeper.member.server.limits.BlockedAddresses;
 import io.arkeeper.member.testing.NoForeignEnsembles;
-import io.arkeeper.member.testing.NoServerFailures;
 import io.arkeeper.member.testing.PeerMessages;
+import io.arkeeper.member.testing.TestPeers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,7 +12,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -105,13 +102,7 @@ final class ElectionPortTest {
     private final class Peer extends GuardedPeer {
 
         private Peer() throws SaslException {
-            super(
-                    Optional.empty(),
-                    () -> false,
-                    new NoForeignEnsembles(),
-                    QuorumSecurity.PLAINTEXT,
-                    BlockedAddresses.of(0),
-                    new NoServerFailures());
+            super(TestPeers.options(new NoForeignEnsembles()));
         }
 
         @Override

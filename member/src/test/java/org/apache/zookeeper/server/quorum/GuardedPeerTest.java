@@ -3,17 +3,14 @@ package org.apache.zookeeper.server.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.member.server.admission.ForeignEnsembles;
-import io.arkeeper.member.server.admission.QuorumSecurity;
-import io.arkeeper.member.server.limits.BlockedAddresses;
 import io.arkeeper.member.testing.NoForeignEnsembles;
-import io.arkeeper.member.testing.NoServerFailures;
+import io.arkeeper.member.testing.TestPeers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -44,13 +41,7 @@ final class GuardedPeerTest {
 
     private static GuardedPeer peer(ForeignEnsembles foreign) throws SaslException {
         QuorumPeerConfig.setReconfigEnabled(true);
-        GuardedPeer peer = new GuardedPeer(
-                Optional.empty(),
-                () -> false,
-                foreign,
-                QuorumSecurity.PLAINTEXT,
-                BlockedAddresses.of(0),
-                new NoServerFailures());
+        GuardedPeer peer = new GuardedPeer(TestPeers.options(foreign));
         peer.setMyid(1);
         return peer;
     }

@@ -1,0 +1,23 @@
+package io.arkeeper.member.server.clients;
+
+import io.arkeeper.member.server.limits.ClientAnswerMemory;
+import io.arkeeper.member.server.limits.ClientRequestMemory;
+import io.arkeeper.member.server.requests.BlockedClients;
+import io.arkeeper.member.server.stats.ClosedConnections;
+import io.arkeeper.member.server.stats.FailedLogins;
+import org.apache.zookeeper.metrics.CounterSet;
+import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
+
+/** The limits and counters that the plaintext port and the TLS port have alike. */
+final class ClientGuards {
+
+    final ClientRequestMemory requests = new ClientRequestMemory();
+    final ClientAnswerMemory answers = new ClientAnswerMemory();
+    final BlockedClients blocked = new BlockedClients();
+    final FailedLogins failedLogins = new FailedLogins();
+    private final CounterSet closed = ClosedConnections.counter();
+
+    void closed(DisconnectReason reason) {
+        closed.inc(ClosedConnections.key(reason));
+    }
+}

@@ -1,0 +1,226 @@
+package io.arkeeper.member.server.clients;
+
+import io.arkeeper.member.server.hold.HoldableConnection;
+import io.arkeeper.member.server.internals.ZooKeeperFields;
+import io.arkeeper.member.server.limits.PartialRequestBudget;
+import io.arkeeper.member.server.limits.UnreadAnswerBudget;
+import io.arkeeper.member.server.login.AuditedConnection;
+import io.arkeeper.member.server.login.RequestedChange;
+import io.arkeeper.member.server.process.ProcessContext;
+import io.arkeeper.member.server.requests.AddressedConnection;
+import io.arkeeper.member.server.requests.MalformedInput;
+import io.arkeeper.member.superuser.SuperuserSession;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Queue;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.server.NIOServerCnxnFactory;
+import org.apache.zookeeper.server.NIOServerCnxnFactory.SelectorThread;
+import org.apache.zookeeper.server.NioConnection;
+import org.apache.zookeeper.server.ServerAccess;
+import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
+
+/**
+ * A client's plaintext connection. The memory of its incomplete requests and unread answers is limited, it can be held through
+ * an election, and what the superuser does with it is reported.
+ *
+ * <p>Unless {@code stockZooKeeper} is set, it also saves two hand-overs between threads. It reads all requests that have
+ * arrived before it returns to the selector; ZooKeeper returns after each. And the thread that has prepared an answer writes it
+ * if little else is under way; ZooKeeper passes each answer to the selector, which passes it to a thread that writes.
+ *
+ * <p><b>Invariants.</b> One thread at a time reads. Any thread may send, and messages reach the socket whole and in the order
+ * of {@link #sendBuffer}.
+ */
+final class PlaintextConnection extends NioConnection
+        implements AddressedConnection, AuditedConnection, HoldableConnection.Owner {
+
+    private static final int MAX_READ_AHEAD = 32; // requests; other connections wait meanwhile
+    private static final int FEW_UNDER_WAY = 16; // requests of all connections
+    private static final int MAX_DIRECT_BYTES = 16 * 1024; // Java keeps a native buffer of that size for each thread
+
+    private final SocketChannel socket;
+    private final InetSocketAddress from;
+    private final ClientGuards guards;
+    private final PartialRequestBudget.Share partial;
+    private final UnreadAnswerBudget.Share answers;
+    private final HoldableConnection holdable = new HoldableConnection(this);
+    private final boolean stock = ProcessContext.current().stockZooKeeper();
+    private volatile Optional<SuperuserSession> superuser = Optional.empty();
+    private volatile boolean receives = true;
+    private boolean hasReadRequest;
+
+    PlaintextConnection(
+            SocketChannel socket,
+            SelectionKey key,
+            NIOServerCnxnFactory port,
+            SelectorThread selector,
+            ClientGuards guards)
+            throws IOException {
+        super(socket, key, port, selector);
+        this.socket = socket;
+        this.guards = guards;
+        from = (InetSocketAddress) socket.getRemoteAddress();
+        partial = guards.requests.of(from.getAddress(), () -> close(DisconnectReason.CONNECTION_CLOSE_FORCED));
+        answers = guards.answers.of(from.getAddress(), () -> close(DisconnectReason.CONNECTION_CLOSE_FORCED));
+    }
+
+    @Override
+    public InetSocketAddress from() {
+        return from;
+    }
+
+    @Override
+    public HoldableConnection holdable() {
+        return holdable;
+    }
+
+    @Override
+    public void becomes(SuperuserSession session) {
+        Optional<SuperuserSession> before = superuser;
+        superuser = Optional.of(session);
+        before.ifPresent(SuperuserSession::ended);
+    }
+
+    @Override
+    protected void ready(SelectionKey key) throws InterruptedException {
+        int requests = 0;
+        do {
+            hasReadRequest = false;
+            transfer(key);
+            requests++;
+        } while (!stock && hasReadRequest && receives && key.isValid() && requests < MAX_READ_AHEAD);
+        int announced = incomingBuffer.capacity();
+        partial.holds(announced > Integer.BYTES ? announced : 0); // a length has four bytes, and no request so few
+    }
+
+    @Override
+    protected void readRequest() throws IOException {
+        Optional<SuperuserSession> audited = superuser;
+        if (audited.isPresent()) {
+            RequestedChange asked = RequestedChange.of(incomingBuffer);
+            asked.change().ifPresentOrElse(change -> audited.get().asksFor(asked.id(), change), audited.get()::reads);
+        }
+        hasReadRequest = true;
+        super.readRequest();
+    }
+
+    @Override
+    public void disableRecv(boolean waitDisableRecv) {
+        receives = false;
+        super.disableRecv(waitDisableRecv);
+    }
+
+    @Override
+    public void enableRecv() {
+        receives = true;
+        super.enableRecv();
+    }
+
+    @Override
+    public int sendResponse(ReplyHeader header, Record answer, String tag, String cacheKey, Stat stat, int operation) {
+        guards.failedLogins.look(header.getErr());
+        superuser.ifPresent(session -> session.answered(header.getXid(), RequestedChange.result(header, answer)));
+        return super.sendResponse(header, answer, tag, cacheKey, stat, operation);
+    }
+
+    /** @param parts of one message: its length, its header and its body; or all in one for the first */
+    @Override
+    public void sendBuffer(ByteBuffer... parts) {
+        if (!answers.queues(parts)) {
+            return;
+        }
+        if (ServerAccess.isCloseMark(parts[0])) {
+            holdable.ends();
+        }
+        int xid = parts.length > 1 ? parts[1].getInt(0) : 0;
+        if (holdable.keepsOutput(xid, () -> super.sendBuffer(parts))) {
+            return;
+        }
+        if (!stock && parts.length > 1 && xid != ClientCnxn.NOTIFICATION_XID && hasNothingElseToDo()) {
+            sendNow(parts);
+        } else {
+            super.sendBuffer(parts);
+        }
+    }
+
+    /** Under load the selector's threads write several answers at once, and this thread has others to prepare. */
+    private boolean hasNothingElseToDo() {
+        return ServerAccess.server(this).getInProcess() <= FEW_UNDER_WAY && holdable.isAnswered();
+    }
+
+    /** Writes without waiting, unless earlier messages are queued. What the kernel does not take is queued as usual. */
+    private void sendNow(ByteBuffer... parts) {
+        Queue<?> queued = ZooKeeperFields.unsentAnswers(this);
+        synchronized (queued) {
+            if (queued.isEmpty() && isWritten(parts)) {
+                packetSent();
+            } else {
+                super.sendBuffer(parts);
+            }
+        }
+    }
+
+    private boolean isWritten(ByteBuffer... parts) {
+        if (parts[parts.length - 1].remaining() > MAX_DIRECT_BYTES) {
+            return false;
+        }
+        try {
+            socket.write(parts);
+        } catch (IOException e) {
+            return false; // the selector's thread fails too, and closes the connection
+        }
+        return Arrays.stream(parts).noneMatch(ByteBuffer::hasRemaining);
+    }
+
+    @Override
+    protected void packetSent() {
+        super.packetSent();
+        answers.sent();
+    }
+
+    /** Frees the unsent answers, but not while the socket is open: the client could get an answer behind half of another. */
+    @Override
+    public void close(DisconnectReason reason) {
+        super.close(reason);
+        if (!isSocketOpen()) {
+            ZooKeeperFields.unsentAnswers(this).clear();
+        }
+    }
+
+    /** Frees the memory now, because ZooKeeper keeps references to closed connections, as in its log of committed requests. */
+    void end() {
+        guards.closed(disconnectReason);
+        if (hasEndedMalformed()) {
+            guards.blocked.malformed(from);
+        }
+        partial.end();
+        answers.end();
+        incomingBuffer = ByteBuffer.allocate(1); // one that is never full
+        superuser.ifPresent(SuperuserSession::ended);
+    }
+
+    /** Whether it was closed because of bytes that no ZooKeeper client sends. */
+    private boolean hasEndedMalformed() {
+        ByteBuffer received = incomingBuffer.duplicate();
+        boolean inSession = getSessionId() != 0;
+        boolean holdsMessage = received.capacity() != Integer.BYTES; // until then the buffer is as long as a length
+        boolean hasBegun = holdsMessage || received.position() > 0;
+        return switch (disconnectReason) {
+            case UNABLE_TO_READ_FROM_CLIENT -> hasBegun && !inSession;
+            case IO_EXCEPTION ->
+                hasBegun
+                        && (holdsMessage
+                                ? MalformedInput.isMessage(received.rewind(), inSession)
+                                : MalformedInput.isLength(received.getInt(0), inSession));
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,148 @@
+package io.arkeeper.member.server.election;
+
+import io.arkeeper.member.common.Loop;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.server.quorum.Leader;
+import org.apache.zookeeper.server.quorum.LearnerHandler;
+import org.apache.zookeeper.server.quorum.QuorumAccess;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.apache.zookeeper.server.quorum.SyncedLearnerTracker;
+import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends a leader's heartbeats, and notices when it hears no majority. ZooKeeper pings twice a tick, and waits {@code
+ * syncLimit} for an answer.
+ */
+public final class MajorityWatch implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MajorityWatch.class);
+
+    private final FailoverRules rules;
+    private final QuorumPeer peer;
+    private final Leader leader;
+    private final Consumer<String> stepDown;
+    private final Duration limit;
+    private final HeardFollowers followers;
+    private final Loop beating; // a thread of its own, because the configuration's lock can be held for long
+    private final Loop listening;
+    private final Promise promise;
+    private final FullHeap fullHeap = FullHeap.ofProcess();
+    private final FollowedUntil followed = new FollowedUntil(System.nanoTime());
+    private long lookedNanos; // used by the listening thread only
+    private int tick = -1; // this and the next by the beating thread only
+    private long tickedNanos;
+
+    /** @param stepDown is told why, again and again until this is closed */
+    public MajorityWatch(FailoverRules rules, Leader leader, Consumer<String> stepDown) {
+        this.rules = rules;
+        this.peer = rules.peer();
+        this.leader = leader;
+        this.stepDown = stepDown;
+        this.limit = rules.silenceLimit();
+        Duration period = rules.heartbeatPeriod();
+        this.promise = new Promise(limit, rules.syncTime(), period);
+        this.followers = new HeardFollowers(limit, period);
+        this.beating = new Loop("heartbeat", period, this::beat);
+        this.listening = new Loop("majority-watch", period, this::listen);
+    }
+
+    public void start() {
+        lookedNanos = System.nanoTime();
+        if (rules.detectsSilence() || rules.holdsConnections()) {
+            beating.start();
+            listening.start();
+        }
+    }
+
+    private void beat() {
+        if (isStuck()) {
+            return;
+        }
+        Optional<Duration> stepsDownAfter =
+                rules.detectsSilence() ? promise.make(fullHeap.getAsBoolean()) : Optional.empty();
+        OptionalLong now = rules.holdsConnections() ? OptionalLong.of(System.nanoTime()) : OptionalLong.empty();
+        byte[] heartbeat = new Heartbeat(stepsDownAfter, now).bytes();
+        leader.getLearners().stream()
+                .filter(learner -> QuorumAccess.packetsFrom(learner) > 0) // counted from the end of its synchronization
+                .forEach(learner -> QuorumAccess.sendTo(learner, QuorumAccess.ping(heartbeat)));
+    }
+
+    /** Heartbeats must not keep followers with a leader whose own loop has stopped. */
+    private boolean isStuck() {
+        if (peer.getTick() != tick) {
+            tick = peer.getTick();
+            tickedNanos = System.nanoTime();
+        }
+        Duration longest = Collections.max(List.of(rules.syncTime().minus(limit), limit.multipliedBy(2)));
+        return System.nanoTime() - tickedNanos > longest.toNanos();
+    }
+
+    private void listen() {
+        // A follower sends its first packet before its server starts, which may take long.
+        List<LearnerHandler> serving = leader.getLearners().stream()
+                .filter(learner -> QuorumAccess.packetsFrom(learner) > 1)
+                .toList();
+        long now = System.nanoTime();
+        followers.look(
+                Duration.ofNanos(now - lookedNanos),
+                serving.stream().collect(Collectors.toMap(QuorumAccess::sid, QuorumAccess::packetsFrom, Long::sum)),
+                serving.stream()
+                        .filter(learner -> learner.getState() == Thread.State.BLOCKED)
+                        .map(QuorumAccess::sid)
+                        .collect(Collectors.toSet()));
+        lookedNanos = now;
+        followed.update(now, this::isMajority);
+        Set<Long> heard = followers.heard();
+        if (isMajority(heard)) {
+            promise.heardMajority();
+        } else if (promise.binds()) {
+            serving.stream()
+                    .filter(learner -> !heard.contains(QuorumAccess.sid(learner)))
+                    .forEach(MajorityWatch::resetWhenClosed);
+            stepDown.accept("it has heard no majority for %d ms, only servers %s (failover.detectSilence)"
+                    .formatted(limit.toMillis(), heard));
+        }
+    }
+
+    /** Otherwise closing TLS waits for a write that the follower does not take. */
+    private static void resetWhenClosed(LearnerHandler learner) {
+        try {
+            learner.getSocket().setSoLinger(true, 0);
+        } catch (SocketException e) {
+            LOG.debug("the connection of server {} is closed already", QuorumAccess.sid(learner), e);
+        }
+    }
+
+    /** With the leader; while the configuration changes, of the former and of the next one. */
+    private boolean isMajority(Set<Long> others) {
+        SyncedLearnerTracker voters = new SyncedLearnerTracker();
+        QuorumVerifier current = peer.getQuorumVerifier();
+        voters.addQuorumVerifier(current);
+        Optional.ofNullable(peer.getLastSeenQuorumVerifier())
+                .filter(next -> next.getVersion() > current.getVersion())
+                .ifPresent(voters::addQuorumVerifier);
+        voters.addAck(peer.getMyId());
+        others.forEach(voters::addAck);
+        return voters.hasAllQuorums();
+    }
+
+    public FollowedUntil followed() {
+        return followed;
+    }
+
+    @Override
+    public void close() {
+        beating.close();
+        listening.close();
+    }
+}

@@ -1,0 +1,212 @@
+package io.arkeeper.member.server.hold;
+
+import io.arkeeper.member.server.internals.ZooKeeperFields;
+import io.arkeeper.member.server.requests.ReadableRequests;
+import io.netty.util.AttributeKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.server.NettyServerCnxn;
+import org.apache.zookeeper.server.RequestRecord;
+import org.apache.zookeeper.server.ServerAccess;
+import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+
+/**
+ * A client's connection, with TLS or without, that can outlive the server it was opened with. While it is held, requests,
+ * answers and watch events wait in their order.
+ *
+ * <p>ZooKeeper creates a server for each term, and a connection belongs to one server for good. This class changes that
+ * field, {@code ServerCnxn.zkServer}.
+ *
+ * <p><b>Invariants.</b> While it is held, no server gets a request of it and the client gets no message. What has waited is
+ * passed on before anything later, or never. {@link HeldConnections} takes its own lock before this one.
+ */
+public final class HoldableConnection {
+
+    /** Where a TLS connection has it, until the connection ends. */
+    public static final AttributeKey<HoldableConnection> OF_CHANNEL =
+            AttributeKey.valueOf(HoldableConnection.class, "own");
+
+    /** A plaintext connection that has it. */
+    public interface Owner {
+        HoldableConnection holdable();
+    }
+
+    private record Packet(RequestHeader header, RequestRecord request) {}
+
+    private record Hold(WaitingServer server, List<Packet> requests, List<Runnable> output) {}
+
+    private final ServerCnxn connection;
+
+    // all guarded by this
+    private Optional<Hold> hold = Optional.empty();
+    private boolean inSession;
+    private boolean movedAway;
+    private long touchedNanos = System.nanoTime(); // the leader touches a session before it lets a connection begin it
+    private long asked;
+    private long answered;
+    private long lastForLeader; // the number of the last request that only a leader can answer
+
+    public HoldableConnection(ServerCnxn connection) {
+        this.connection = connection;
+    }
+
+    /** Empty for a connection that has ended, or is none of ours. */
+    public static Optional<HoldableConnection> of(ServerCnxn connection) {
+        return switch (connection) {
+            case Owner plaintext -> Optional.of(plaintext.holdable());
+            case NettyServerCnxn tls ->
+                Optional.ofNullable(ServerAccess.channel(tls).attr(OF_CHANNEL).get());
+            case null, default -> Optional.empty();
+        };
+    }
+
+    /** A server calls this before it answers a valid request for a session. */
+    public synchronized void beginsSession() {
+        inSession = true;
+        asked++;
+    }
+
+    /** A server calls this for each request, and processes it only if this is true. */
+    public synchronized boolean admits(RequestHeader header, RequestRecord request) {
+        if (keepsRequest(header, request)) {
+            return false;
+        }
+        asked++;
+        if (needsLeader(header.getType())) {
+            lastForLeader = asked;
+        }
+        return true;
+    }
+
+    /** Whether only a leader can answer a request of this type. */
+    public static boolean needsLeader(int type) {
+        return ReadableRequests.isChange(type) || type == OpCode.sync || type == OpCode.closeSession;
+    }
+
+    /** Keeps the request if the connection is held, and reads no further one. */
+    synchronized boolean keepsRequest(RequestHeader header, RequestRecord request) {
+        if (hold.isEmpty()) {
+            return false;
+        }
+        if (hold.get().server().hasRoomFor(request.limit())) {
+            hold.get().requests().add(new Packet(header, request));
+        } else {
+            inSession = false;
+        }
+        ServerAccess.pauseReading(connection);
+        return true;
+    }
+
+    /**
+     * Called for each message to the client.
+     *
+     * @param xid in its header; that of its request, or {@link ClientCnxn#NOTIFICATION_XID}
+     * @param send sends it later
+     * @return false if the caller sends it now
+     */
+    public synchronized boolean keepsOutput(int xid, Runnable send) {
+        if (xid != ClientCnxn.NOTIFICATION_XID) {
+            answered++;
+        }
+        hold.ifPresent(held -> held.output().add(send));
+        return hold.isPresent();
+    }
+
+    /** The server closes it once its answers are sent. */
+    public synchronized void ends() {
+        inSession = false;
+    }
+
+    long session() {
+        return connection.getSessionId();
+    }
+
+    /** In milliseconds. */
+    int sessionTimeout() {
+        return ServerAccess.sessionTimeout(connection);
+    }
+
+    /** A leader has touched the session at or after this moment of {@link System#nanoTime}. */
+    synchronized void touched(long nanos) {
+        touchedNanos = nanos;
+    }
+
+    synchronized long touchedNanos() {
+        return touchedNanos;
+    }
+
+    /** A transaction has recorded that the session is at another member, or at this one. */
+    synchronized void sessionMoved(boolean away) {
+        movedAway = away;
+    }
+
+    synchronized boolean hasMovedAway() {
+        return movedAway;
+    }
+
+    /** Whether it has a session, and neither side has begun to close it. */
+    synchronized boolean isInSession() {
+        return inSession && !connection.isStale() && !connection.isInvalid();
+    }
+
+    /** Whether each request that a server has got is answered. */
+    public synchronized boolean isAnswered() {
+        return answered == asked;
+    }
+
+    /** Whether a request is unanswered whose outcome only a leader knows. */
+    synchronized boolean awaitsLeader() {
+        return answered < lastForLeader;
+    }
+
+    /** From now on no server gets a request of it, and the client gets nothing. */
+    synchronized void hold(WaitingServer meanwhile) {
+        hold = Optional.of(new Hold(meanwhile, new ArrayList<>(), new ArrayList<>()));
+        // The connection's MBean refers to the server of its term, and would keep that server's caches in the heap.
+        port(ServerAccess.server(connection)).ifPresent(port -> port.unregisterConnection(connection));
+        ZooKeeperFields.setServer(connection, meanwhile);
+    }
+
+    /** Sends what has waited, and passes the waiting requests to the server, before any later ones. */
+    synchronized void resume(ZooKeeperServer server) throws IOException {
+        Hold ended = hold.orElseThrow();
+        hold = Optional.empty();
+        ZooKeeperFields.setServer(connection, server);
+        port(server).ifPresent(this::register);
+        ended.output().forEach(Runnable::run);
+        ServerAccess.resumeReading(connection); // first, because the server may disable it again
+        for (Packet waiting : ended.requests()) {
+            server.processPacket(connection, waiting.header(), waiting.request());
+        }
+    }
+
+    /** Closes it. What has waited is never sent. */
+    void close() {
+        connection.close(DisconnectReason.SERVER_SHUTDOWN);
+        synchronized (this) { // frees the memory, because ZooKeeper keeps references to closed connections
+            hold = hold.map(held -> new Hold(held.server(), new ArrayList<>(), new ArrayList<>()));
+        }
+    }
+
+    private Optional<ServerCnxnFactory> port(ZooKeeperServer server) {
+        return Stream.of(server.getServerCnxnFactory(), server.getSecureServerCnxnFactory())
+                .filter(port -> port != null && ServerAccess.isAt(port, connection))
+                .findAny();
+    }
+
+    private void register(ServerCnxnFactory port) {
+        port.registerConnection(connection);
+        if (connection.isStale()) { // it was closed meanwhile
+            port.unregisterConnection(connection);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.arkeeper.member.server.hold;
+
+import io.arkeeper.member.server.election.FailoverRules;
+import io.arkeeper.member.server.election.MajorityWatch;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.zookeeper.common.Time;
+import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.quorum.Leader;
+import org.apache.zookeeper.server.quorum.LeaderZooKeeperServer;
+import org.apache.zookeeper.server.quorum.LearnerHandler;
+import org.apache.zookeeper.server.quorum.QuorumAccess;
+import org.apache.zookeeper.server.quorum.QuorumPacket;
+import org.apache.zookeeper.server.util.ZxidUtils;
+
+/**
+ * The leader's own term: it steps down when it hears no majority, and answers what members ask about sessions.
+ *
+ * <p><b>Invariant.</b> The leading thread is interrupted only between {@link #serves} and {@link #end}.
+ */
+public final class LeaderOwnTerm implements Term {
+
+    private final FailoverRules rules;
+    private final HeldConnections held;
+    private final SessionMoves moves;
+    private final LeaderZooKeeperServer server;
+    private final MajorityWatch majority;
+    private Optional<Thread> leading = Optional.empty(); // guarded by this
+    private Optional<String> steppedDown = Optional.empty(); // guarded by this
+
+    public LeaderOwnTerm(
+            FailoverRules rules,
+            HeldConnections held,
+            Leader leader,
+            LeaderZooKeeperServer server,
+            SessionMoves moves) {
+        this.rules = rules;
+        this.held = held;
+        this.moves = moves;
+        this.server = server;
+        this.majority = new MajorityWatch(rules, leader, this::stepDown);
+    }
+
+    /** Called by the thread that leads, before its loop. */
+    public void serves() {
+        synchronized (this) {
+            leading = Optional.of(Thread.currentThread());
+        }
+        held.serves(this, ZxidUtils.getEpochFromZxid(server.getZxid()));
+        majority.start();
+    }
+
+    /** The loop would look at a flag only twice a tick. */
+    private synchronized void stepDown(String why) {
+        leading.ifPresent(thread -> {
+            steppedDown = Optional.of(why);
+            thread.interrupt();
+        });
+    }
+
+    /**
+     * Leaves no interruption behind for the shutdown, if the thread that leads calls it.
+     *
+     * @return why it has stepped down, if it has
+     */
+    public synchronized Optional<String> end() {
+        majority.close();
+        if (leading.isPresent() && rules.holdsConnections()) {
+            noteTouches();
+        }
+        leading = Optional.empty();
+        if (steppedDown.isPresent()) {
+            Thread.interrupted();
+        }
+        return steppedDown;
+    }
+
+    /** The leader's own tracker knows when each session would expire. */
+    private void noteTouches() {
+        long now = System.nanoTime();
+        long nowMillis = Time.currentElapsedTime();
+        server.getSessionExpiryMap().forEach((expiryMillis, sessions) -> sessions.stream()
+                .flatMap(session -> held.connectionOf(session).stream())
+                .forEach(connection -> connection.touched(
+                        now + TimeUnit.MILLISECONDS.toNanos(expiryMillis - nowMillis - connection.sessionTimeout()))));
+    }
+
+    /** Touches a member's sessions, as ZooKeeper does for the answer to a ping, and confirms that. */
+    public void renew(Renewal renewal, LearnerHandler member) {
+        majority.followed().repeated(QuorumAccess.sid(member), renewal.heartbeatNanos());
+        Set<Long> touched = new HashSet<>();
+        renewal.timeouts().forEach((session, timeout) -> {
+            if (server.getSessionTracker().touchSession(session, timeout)) {
+                touched.add(session);
+            }
+        });
+        long led = majority.followed().majorityNanos();
+        byte[] receipt = renewal.receipt(System.nanoTime() - led, touched).bytes();
+        QuorumAccess.sendTo(member, QuorumAccess.revalidation(receipt));
+    }
+
+    /** Answers a member's question about the sessions that it holds. */
+    public void answerClaim(QuorumPacket question, LearnerHandler member) {
+        Set<Long> confirmed = rules.holdsConnections()
+                ? moves.claim(SessionClaims.readQuestion(question.getData()), QuorumAccess.sid(member), member)
+                : Set.of();
+        QuorumAccess.sendTo(member, QuorumAccess.revalidation(SessionClaims.answer(confirmed)));
+    }
+
+    @Override
+    public LeaderZooKeeperServer server() {
+        return server;
+    }
+
+    @Override
+    public OptionalLong ledNanos() {
+        return rules.holdsConnections() ? OptionalLong.of(majority.followed().majorityNanos()) : OptionalLong.empty();
+    }
+
+    @Override
+    public void claim(Map<Long, Integer> timeouts, Consumer<Set<Long>> confirmed) {
+        confirmed.accept(moves.claim(timeouts, rules.peer().getMyId(), ServerCnxn.me));
+    }
+}

@@ -1,0 +1,148 @@
+package io.arkeeper.member.server.hold;
+
+import io.arkeeper.member.common.Loop;
+import io.arkeeper.member.server.election.FailoverRules;
+import io.arkeeper.member.server.election.Heartbeat;
+import io.arkeeper.member.server.election.LeaderInput;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.RequestRecord;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.quorum.Learner;
+import org.apache.zookeeper.server.quorum.QuorumAccess;
+import org.apache.zookeeper.server.quorum.QuorumPacket;
+import org.apache.zookeeper.server.util.ZxidUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A follower's or an observer's side of the connection to the leader: it ends the term when the leader is silent,
+ * renews its clients' sessions, and asks the leader about held ones.
+ *
+ * <p>Silence counts only under a leader that has promised to step down as soon. One of an earlier version would serve on
+ * for {@code syncTicks}, while its successor ends the sessions of its clients.
+ *
+ * <p>The peer's thread reads the leader's packets and alone writes the volatile fields, except that {@link #claim} sets the
+ * claimant once, before it sends its question.
+ */
+public final class LearnerTerm implements Term, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LearnerTerm.class);
+
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private final FailoverRules rules;
+    private final HeldConnections held;
+    private final Learner learner;
+    private final LeaderInput input;
+    private final Duration period;
+    private final Loop beating;
+    private volatile Optional<Heartbeat> promised = Optional.empty();
+    private volatile long pingedNanos;
+    private volatile OptionalLong ledNanos = OptionalLong.empty();
+    private volatile Optional<Consumer<Set<Long>>> claimant = Optional.empty();
+
+    /** Call it when the learner has connected, before it reads. */
+    public LearnerTerm(FailoverRules rules, HeldConnections held, Learner learner) throws IOException {
+        this.rules = rules;
+        this.held = held;
+        this.learner = learner;
+        this.input = new LeaderInput(learner.getSocket());
+        this.period = rules.heartbeatPeriod();
+        this.beating = new Loop("heartbeat", period, this::beat);
+        QuorumAccess.readFrom(learner, BinaryInputArchive.getArchive(new BufferedInputStream(input, BUFFER_BYTES)));
+    }
+
+    /** The learner is synchronized, and its server runs. */
+    public void serves(long newLeaderZxid) {
+        held.serves(this, ZxidUtils.getEpochFromZxid(newLeaderZxid));
+        beating.start();
+    }
+
+    /** Notes the ping, and answers it with a {@link Renewal} if the leader takes those. */
+    public boolean answers(QuorumPacket ping) throws IOException {
+        pingedNanos = System.nanoTime();
+        Optional<Heartbeat> heartbeat = Heartbeat.read(ping.getData());
+        if (heartbeat.isPresent()) {
+            promised = heartbeat;
+            Optional<Duration> leaders = heartbeat.get().stepsDownAfter();
+            if (leaders.isPresent() && rules.detectsSilence()) {
+                input.limitTo(Collections.max(List.of(leaders.get(), rules.silenceLimit())));
+            }
+        }
+        OptionalLong heartbeatNanos = promised.map(Heartbeat::sentNanos).orElse(OptionalLong.empty());
+        if (heartbeatNanos.isEmpty() || !rules.holdsConnections()) {
+            return false;
+        }
+        Renewal renewal = new Renewal(pingedNanos, heartbeatNanos.getAsLong(), QuorumAccess.takeTouches(learner));
+        QuorumAccess.sendToLeader(
+                learner, new Request(null, 0, 0, OpCode.ping, RequestRecord.fromBytes(renewal.bytes()), List.of()));
+        return true;
+    }
+
+    /** Answers in place of the thread that reads, while that is busy with a long packet, a name or the volume. */
+    private void beat() {
+        Duration late = period.multipliedBy(2);
+        if (promised.isPresent()
+                && System.nanoTime() - pingedNanos > late.toNanos()
+                && input.silence().compareTo(late) < 0) {
+            try {
+                QuorumAccess.sendToLeader(learner, QuorumAccess.ping(new byte[0]));
+            } catch (IOException e) {
+                LOG.debug("cannot send a heartbeat; the term ends", e);
+            }
+        }
+    }
+
+    @Override
+    public ZooKeeperServer server() {
+        return QuorumAccess.server(learner);
+    }
+
+    @Override
+    public OptionalLong ledNanos() {
+        return ledNanos;
+    }
+
+    @Override
+    public void claim(Map<Long, Integer> timeouts, Consumer<Set<Long>> confirmed) throws IOException {
+        claimant = Optional.of(confirmed);
+        QuorumAccess.sendToLeader(learner, QuorumAccess.revalidation(SessionClaims.question(timeouts)));
+    }
+
+    /** Takes the packet if it is the answer to a renewal or to {@link #claim}. */
+    public boolean takes(QuorumPacket revalidation) {
+        byte[] data = revalidation.getData();
+        if (!SessionClaims.matches(data)) {
+            return false;
+        }
+        Renewal.Receipt.read(data)
+                .ifPresentOrElse(
+                        this::renewed,
+                        () -> claimant.ifPresent(waiting -> waiting.accept(SessionClaims.readAnswer(data))));
+        return true;
+    }
+
+    private void renewed(Renewal.Receipt receipt) {
+        for (long session : receipt.sessions()) {
+            held.connectionOf(session).ifPresent(connection -> connection.touched(receipt.touchedNanos()));
+        }
+        ledNanos = OptionalLong.of(receipt.ledNanos());
+    }
+
+    @Override
+    public void close() {
+        beating.close();
+    }
+}

@@ -1,0 +1,106 @@
+package io.arkeeper.member.server.internals;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.NIOServerCnxn;
+import org.apache.zookeeper.server.NIOServerCnxnFactory;
+import org.apache.zookeeper.server.NodeHashMap;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.RequestRecord;
+import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.WorkerService.WorkRequest;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.watch.IWatchManager;
+
+/** All fields of ZooKeeper that the member reaches by reflection, because they have no getter or are final. */
+public final class ZooKeeperFields {
+
+    private static final VarHandle NODES = handle(DataTree.class, "nodes", NodeHashMap.class);
+    private static final VarHandle DATA_WATCHES = handle(DataTree.class, "dataWatches", IWatchManager.class);
+    private static final VarHandle CHILD_WATCHES = handle(DataTree.class, "childWatches", IWatchManager.class);
+    private static final VarHandle EPHEMERALS = handle(DataTree.class, "ephemerals", Map.class);
+    private static final VarHandle RECORD = handle(Request.class, "request", RequestRecord.class);
+    private static final VarHandle ANSWERS = handle(NIOServerCnxn.class, "outgoingBuffers", Queue.class);
+    private static final VarHandle READY = handle(ioWorkRequest(), "cnxn", NIOServerCnxn.class);
+    private static final Field SERVER = finalField(ServerCnxn.class, "zkServer");
+
+    private ZooKeeperFields() {}
+
+    /** Called at the start, so that a changed ZooKeeper stops the member there, and not in an election. */
+    public static void resolve() {} // the call initializes the class
+
+    public static NodeHashMap nodes(DataTree tree) {
+        return (NodeHashMap) NODES.get(tree);
+    }
+
+    /** Those for data and for children. */
+    public static List<IWatchManager> watchManagers(DataTree tree) {
+        return List.of((IWatchManager) DATA_WATCHES.get(tree), (IWatchManager) CHILD_WATCHES.get(tree));
+    }
+
+    /** The tree's own set of paths. ZooKeeper changes it while it holds the set's lock. */
+    public static Optional<Set<?>> ephemerals(DataTree tree, long session) {
+        return Optional.ofNullable((Set<?>) ((Map<?, ?>) EPHEMERALS.get(tree)).get(session));
+    }
+
+    /** The bytes of a request behind its header. */
+    public static int length(Request request) {
+        return RECORD.get(request) instanceof RequestRecord record ? record.limit() : 0;
+    }
+
+    /** ZooKeeper adds to this queue while it holds the queue's lock, and removes a message once it is written completely. */
+    public static Queue<?> unsentAnswers(NIOServerCnxn connection) {
+        return (Queue<?>) ANSWERS.get(connection);
+    }
+
+    /** @param work that a selector has scheduled */
+    public static NIOServerCnxn readyConnection(WorkRequest work) {
+        return (NIOServerCnxn) READY.get(work);
+    }
+
+    /** The only field that the member writes. */
+    public static void setServer(ServerCnxn connection, ZooKeeperServer server) {
+        try {
+            SERVER.set(connection, server);
+        } catch (IllegalAccessException e) {
+            throw changed(ServerCnxn.class, e);
+        }
+    }
+
+    private static VarHandle handle(Class<?> owner, String name, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
+        } catch (ReflectiveOperationException e) {
+            throw changed(owner, e);
+        }
+    }
+
+    private static Field finalField(Class<?> owner, String name) {
+        try {
+            Field field = owner.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException e) {
+            throw changed(owner, e);
+        }
+    }
+
+    private static Class<?> ioWorkRequest() {
+        try {
+            return Class.forName(NIOServerCnxnFactory.class.getName() + "$IOWorkRequest");
+        } catch (ClassNotFoundException e) {
+            throw changed(NIOServerCnxnFactory.class, e);
+        }
+    }
+
+    private static LinkageError changed(Class<?> owner, Exception cause) {
+        return new LinkageError("ZooKeeper's %s has changed".formatted(owner.getSimpleName()), cause);
+    }
+}

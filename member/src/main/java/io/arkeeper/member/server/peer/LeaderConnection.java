@@ -1,0 +1,51 @@
+package io.arkeeper.member.server.peer;
+
+import io.arkeeper.core.MemberId;
+import io.arkeeper.member.server.election.LeaderAddress;
+import io.arkeeper.member.server.hold.LearnerTerm;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.apache.zookeeper.server.quorum.Learner;
+import org.apache.zookeeper.server.quorum.QuorumAccess;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
+
+/** How a follower or an observer reaches the elected leader. Create it right after the election. */
+public final class LeaderConnection implements AutoCloseable {
+
+    private final PeerParts parts;
+    private final long leader;
+    private final LeaderAddress address;
+    private volatile Optional<LearnerTerm> term = Optional.empty();
+
+    public LeaderConnection(QuorumPeer peer, PeerParts parts) {
+        this.parts = parts;
+        this.leader = peer.getCurrentVote().getId();
+        MemberId elected = new MemberId(Math.toIntExact(leader));
+        boolean tls = parts.tls().learnFrom(elected);
+        this.address = new LeaderAddress(QuorumAccess.votesComeFrom(peer, leader), tls, other -> parts.options()
+                .foreign()
+                .answersAt(other, elected));
+    }
+
+    /** See {@link LeaderAddress#next}. */
+    public InetSocketAddress nextAddress(InetSocketAddress named) throws IOException {
+        return address.next(named);
+    }
+
+    /** Called when the learner has connected, before it reads or writes. */
+    public void connected(Learner learner, String hostname) throws IOException {
+        parts.admission().requireOwnLeader(leader, learner.getSocket(), hostname);
+        term = Optional.of(new LearnerTerm(parts.rules(), parts.held(), learner));
+    }
+
+    /** It exists once the learner is {@link #connected}. */
+    public LearnerTerm term() {
+        return term.orElseThrow();
+    }
+
+    @Override
+    public void close() {
+        term.ifPresent(LearnerTerm::close);
+    }
+}

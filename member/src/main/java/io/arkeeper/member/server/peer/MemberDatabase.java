@@ -1,0 +1,133 @@
+package io.arkeeper.member.server.peer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.member.activity.Event;
+import io.arkeeper.member.server.files.NotApplied;
+import io.arkeeper.member.server.hold.AppliedRequest;
+import io.arkeeper.member.server.store.DigestComparison;
+import io.arkeeper.member.server.watch.EventBatch;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import org.apache.jute.Record;
+import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.DataTree.ProcessTxnResult;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.ZKDatabase;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.txn.TxnDigest;
+import org.apache.zookeeper.txn.TxnHeader;
+
+/**
+ * ZooKeeper's database, which tells the peer's parts what happens to its tree.
+ *
+ * <p>It reports each transaction that it fails to apply, in the thread that failed. ZooKeeper would elect a leader and serve
+ * again, from a tree that holds a part of the transaction.
+ */
+public final class MemberDatabase extends ZKDatabase {
+
+    private final PeerParts parts;
+
+    public MemberDatabase(FileTxnSnapLog files, PeerParts parts) {
+        super(files);
+        this.parts = parts;
+    }
+
+    /** Called for each database that is loaded or sent, and by the constructor of ZooKeeper's class. */
+    @Override
+    public DataTree createDataTree() {
+        return new DigestComparison();
+    }
+
+    /** The transaction after which the data first differed from the leader's, empty if they agree. */
+    public OptionalLong differsSince() {
+        return ((DigestComparison) getDataTree()).differsSince();
+    }
+
+    @Override
+    public ProcessTxnResult processTxn(TxnHeader header, Record txn, TxnDigest digest) {
+        if (header.getType() == OpCode.closeSession) {
+            long session = header.getClientId();
+            boolean expired = header.getCxid() == 0; // the leader's own request; clients count from 1
+            Instant time = Instant.ofEpochMilli(header.getTime());
+            parts.options().inbox().add(Event.Ended.of(session, time, expired, getEphemerals(session)));
+        }
+        try {
+            return header.getType() == OpCode.multi || header.getType() == OpCode.closeSession // can change many znodes
+                    ? EventBatch.during(() -> super.processTxn(header, txn, digest))
+                    : super.processTxn(header, txn, digest);
+        } catch (RuntimeException | StackOverflowError e) {
+            throw reported(new NotApplied(List.of(header.getZxid()), e));
+        }
+    }
+
+    /** Called after each transaction, whether it came from the leader or from the log. */
+    @Override
+    public void addCommittedProposal(Request request) {
+        if (request.getHdr() != null) {
+            super.addCommittedProposal(request);
+            parts.held().committed(request.getHdr());
+        }
+        if (request instanceof AppliedRequest own) {
+            own.applied();
+        }
+    }
+
+    /** Called before a snapshot of the leader is read, and before the log is cut. */
+    @Override
+    public void clear() {
+        parts.held().dataReplaced();
+        super.clear();
+    }
+
+    /** Called at the start, and again after the leader has cut the log. */
+    @Override
+    public long loadDataBase() throws IOException {
+        try {
+            return super.loadDataBase();
+        } catch (NotApplied e) {
+            throw reported(e);
+        }
+    }
+
+    /** Called before each election. */
+    @Override
+    public long fastForwardDataBase() throws IOException {
+        try {
+            return super.fastForwardDataBase();
+        } catch (NotApplied e) {
+            throw reported(e);
+        }
+    }
+
+    private NotApplied reported(NotApplied failure) {
+        parts.options().failures().applyFailed(failure);
+        return failure;
+    }
+
+    /**
+     * Shows clients {@code /zookeeper/config} without client addresses; ZooKeeper itself does not call this method.
+     *
+     * <p>Curator connects to the addresses that it reads there, in place of those that it was given. Members cannot know
+     * addresses that all clients reach: with TLS the port is another one, and outside the cluster so is the name.
+     */
+    @Override
+    public byte[] getData(String path, Stat stat, Watcher watcher) throws NoNodeException {
+        byte[] data = super.getData(path, stat, watcher);
+        if (!path.equals(ZooDefs.CONFIG_NODE) || data == null) {
+            return data;
+        }
+        byte[] shown =
+                EnsembleConfig.withoutClientAddresses(new String(data, UTF_8)).getBytes(UTF_8);
+        stat.setDataLength(shown.length);
+        return shown;
+    }
+}

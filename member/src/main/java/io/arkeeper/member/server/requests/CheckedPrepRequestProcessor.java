@@ -1,0 +1,69 @@
+package io.arkeeper.member.server.requests;
+
+import io.arkeeper.member.server.internals.LabelledCounter;
+import java.io.IOException;
+import org.apache.jute.Record;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.common.Time;
+import org.apache.zookeeper.metrics.CounterSet;
+import org.apache.zookeeper.server.PrepRequestProcessor;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.RequestProcessor;
+import org.apache.zookeeper.server.RequestProcessor.RequestProcessorException;
+import org.apache.zookeeper.server.ServerAccess;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.txn.ErrorTxn;
+import org.apache.zookeeper.txn.TxnHeader;
+
+/**
+ * Gives a request that cannot be read a zxid of its own, and counts changes that the client is not authorized to make.
+ *
+ * <p>ZooKeeper's {@link PrepRequestProcessor} gives the error of such a request the zxid of the transaction before it.
+ * Followers then have two transactions with the same zxid, and end their process when the leader commits the other one.
+ * A single malformed request could cost the ensemble its quorum.
+ *
+ * <p>A member answers malformed requests of its own clients itself, see {@link ReadableRequests}. This class covers
+ * requests that learners without that check forward to the leader.
+ */
+public final class CheckedPrepRequestProcessor extends PrepRequestProcessor {
+
+    private final ZooKeeperServer server;
+    private final RequestProcessor next;
+    private final ClientRecorder clients;
+    private final ReadableRequests readable = new ReadableRequests();
+    private final CounterSet unauthorized =
+            LabelledCounter.of("arkeeper_unauthorized_requests_total", ReadableRequests.changes());
+
+    public CheckedPrepRequestProcessor(ZooKeeperServer server, RequestProcessor next, ClientRecorder clients) {
+        super(server, next);
+        this.clients = clients;
+        this.server = server;
+        this.next = next;
+    }
+
+    @Override
+    protected void pRequest2Txn(int type, long zxid, Request request, Record record)
+            throws KeeperException, IOException, RequestProcessorException {
+        super.pRequest2Txn(type, zxid, request, record);
+        CounterAdvance.after(server, request);
+    }
+
+    @Override
+    protected void pRequest(Request request) throws RequestProcessorException {
+        if (request.isThrottled() || readable.isReadable(request)) {
+            clients.before(request, server, next);
+            super.pRequest(request);
+            if (request.getException() instanceof KeeperException.NoAuthException) {
+                unauthorized.inc(Request.op2String(request.type));
+            }
+            return;
+        }
+        request.setHdr(new TxnHeader(
+                request.sessionId, request.cxid, ServerAccess.nextZxid(server), Time.currentWallTime(), OpCode.error));
+        request.setTxn(new ErrorTxn(Code.MARSHALLINGERROR.intValue()));
+        request.zxid = server.getZxid();
+        next.processRequest(request);
+    }
+}

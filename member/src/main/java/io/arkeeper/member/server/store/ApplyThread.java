@@ -1,0 +1,67 @@
+package io.arkeeper.member.server.store;
+
+import io.arkeeper.member.server.files.NotApplied;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.ZooKeeperServerListener;
+import org.apache.zookeeper.server.quorum.CommitProcessor;
+import org.apache.zookeeper.server.quorum.QuorumAccess;
+
+/**
+ * Notices the death of the thread that applies transactions, ZooKeeper's {@link CommitProcessor}.
+ *
+ * <p>After an exception in a write, ZooKeeper elects a leader and serves again. After an exception in a read, the thread
+ * ends and the server still counts as running.
+ */
+public final class ApplyThread {
+
+    private final Consumer<NotApplied> died;
+
+    public ApplyThread(Consumer<NotApplied> died) {
+        this.died = died;
+    }
+
+    /** @param zooKeepers is told of the death of each critical thread, by that thread */
+    public ZooKeeperServerListener listener(ZooKeeperServerListener zooKeepers) {
+        return (thread, code) -> {
+            if (Thread.currentThread() instanceof CommitProcessor processor && !QuorumAccess.isStopped(processor)) {
+                report();
+            }
+            zooKeepers.notifyStopping(thread, code);
+        };
+    }
+
+    /** Takes the server's lock only if the thread has ended: a shutdown ends it too, and holds that lock meanwhile. */
+    public void check(ZooKeeperServer server) {
+        if (QuorumAccess.commitProcessor(server)
+                        .filter(thread -> thread.getState() == Thread.State.TERMINATED)
+                        .isPresent()
+                && isRunningAfterLock(server)) {
+            report();
+        }
+    }
+
+    /** ZooKeeper's shutdown tells the thread to end, and does not wait for it. */
+    public static boolean endsWithin(ZooKeeperServer server, Duration time) {
+        try {
+            Optional<CommitProcessor> thread = QuorumAccess.commitProcessor(server);
+            return thread.isEmpty() || thread.get().join(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static boolean isRunningAfterLock(ZooKeeperServer server) {
+        synchronized (server) {
+            return server.isRunning();
+        }
+    }
+
+    private void report() {
+        died.accept(new NotApplied(List.of(), new IllegalStateException("the thread has ended; see the lines above")));
+    }
+}

@@ -1,0 +1,26 @@
+package io.arkeeper.member.server.store;
+
+import io.arkeeper.member.server.internals.ZooKeeperFields;
+import java.util.Optional;
+import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.NodeHashMapImpl;
+
+/**
+ * Answers {@code getAllChildrenNumber} from the stored bytes of the paths. ZooKeeper asks for the path of every znode as
+ * a string, which {@link NodeHashMapImpl} would have to make, in the thread that answers all requests.
+ */
+public class CountingTree extends DataTree {
+
+    /** Looks up a znode by its path in UTF-8, without making a string. */
+    public static Optional<DataNode> node(DataTree tree, byte[] path) {
+        return ((NodeHashMapImpl) ZooKeeperFields.nodes(tree)).get(path);
+    }
+
+    @Override
+    public int getAllChildrenNumber(String path) {
+        return path.equals("/")
+                ? super.getAllChildrenNumber(path)
+                : ((NodeHashMapImpl) ZooKeeperFields.nodes(this)).countBelow(path);
+    }
+}

@@ -1,0 +1,124 @@
+package io.arkeeper.member.server.store;
+
+import io.arkeeper.member.server.files.CheckedReplay;
+import io.arkeeper.member.server.files.LogStart;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.server.persistence.SnapStream;
+import org.apache.zookeeper.server.persistence.Util;
+
+/**
+ * ZooKeeper's files, to which nothing is written after the first write that failed.
+ *
+ * <p>ZooKeeper keeps the stream whose write failed, looks for a leader, and appends to the stream again once it follows
+ * one. It then writes the bytes left in the buffer a second time, behind the half of them that is on disk already. That
+ * damages the middle of the log, and the member does not start any more. Here nothing follows a failed write, so it
+ * leaves only a last record that is cut short, which every start tolerates.
+ */
+public final class GuardedTxnSnapLog extends CheckedReplay {
+
+    private final Consumer<IOException> failed;
+    private volatile IOException failure;
+    private volatile boolean truncated;
+
+    /** @param failed is told the first failure, from the thread that wrote; it must not wait for that thread */
+    public GuardedTxnSnapLog(File logs, File snapshots, Consumer<IOException> failed) throws IOException {
+        super(logs, snapshots);
+        this.failed = failed;
+    }
+
+    /** The same directories, guarded. */
+    public static GuardedTxnSnapLog inPlaceOf(FileTxnSnapLog files, Consumer<IOException> failed) {
+        try {
+            return new GuardedTxnSnapLog(
+                    files.getDataLogDir().getParentFile(), files.getSnapDir().getParentFile(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // the directories were there a moment ago
+        }
+    }
+
+    private interface Write<T> {
+        T run() throws IOException;
+    }
+
+    private synchronized <T> T guarded(Write<T> write) throws IOException {
+        refuseAfterFailure();
+        try {
+            return write.run();
+        } catch (IOException e) {
+            failure = e;
+            failed.accept(e);
+            throw e;
+        }
+    }
+
+    private void refuseAfterFailure() throws IOException {
+        if (failure != null) {
+            throw new IOException("an earlier write failed, nothing more is written", failure);
+        }
+    }
+
+    @Override
+    public boolean append(Request request) throws IOException {
+        return guarded(() -> super.append(request));
+    }
+
+    @Override
+    public void commit() throws IOException {
+        guarded(() -> {
+            super.commit();
+            return true;
+        });
+    }
+
+    @Override
+    public void rollLog() throws IOException {
+        guarded(() -> {
+            super.rollLog();
+            return true;
+        });
+    }
+
+    @Override
+    public boolean truncateLog(long zxid) {
+        truncated = true;
+        return super.truncateLog(zxid);
+    }
+
+    /** A snapshot is written in parallel to the log, so it must not wait for it. An unfinished one is deleted. */
+    @Override
+    public File save(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean sync) throws IOException {
+        refuseAfterFailure();
+        File file = new File(getSnapDir(), Util.makeSnapshotName(tree.lastProcessedZxid));
+        boolean existed = file.exists();
+        try {
+            if (sync || truncated) { // a learner after SNAP or TRUNC, which applies transactions without logging them
+                LogStart.write(getSnapDir().toPath(), tree.lastProcessedZxid);
+                truncated = false;
+            }
+            return super.save(tree, sessions, sync);
+        } catch (IOException e) {
+            if (!existed && file.exists() && !SnapStream.isValidSnapshot(file)) {
+                Files.deleteIfExists(file.toPath());
+            }
+            failure = e;
+            failed.accept(e);
+            throw e;
+        }
+    }
+
+    /** Closing flushes the buffer, which must not be written after a failed write. */
+    @Override
+    public void close() throws IOException {
+        if (failure == null) {
+            super.close();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package org.apache.zookeeper.server.quorum;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.jute.InputArchive;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+
+/** Opens what is package-private in ZooKeeper's quorum. It decides nothing, and uses no class of the member. */
+public final class QuorumAccess {
+
+    private QuorumAccess() {}
+
+    public static Stream<ServerCnxnFactory> clientPorts(QuorumPeer peer) {
+        return Stream.of(peer.cnxnFactory, peer.secureCnxnFactory).filter(Objects::nonNull);
+    }
+
+    /** The servers with which the election port is connected. */
+    public static Set<Long> connectedServers(QuorumPeer peer) {
+        return peer.getQuorumCnxManager().senderWorkerMap.keySet();
+    }
+
+    /** The other end of the election's connection with a server. */
+    public static Optional<InetAddress> votesComeFrom(QuorumPeer peer, long sid) {
+        return Optional.ofNullable(peer.getQuorumCnxManager().senderWorkerMap.get(sid))
+                .map(sender -> sender.sock.getInetAddress());
+    }
+
+    public static long electionRound(QuorumPeer peer) {
+        return peer.getElectionAlg() instanceof FastLeaderElection election ? election.logicalclock.get() : 0;
+    }
+
+    /** The learners that have told the leader their epoch, or wait to do so. */
+    public static Set<Long> connecting(Leader leader) {
+        synchronized (leader.connectingFollowers) {
+            return Set.copyOf(leader.connectingFollowers);
+        }
+    }
+
+    /** The thread that applies transactions. Empty before the server has started. */
+    public static Optional<CommitProcessor> commitProcessor(ZooKeeperServer server) {
+        return Optional.ofNullable(
+                switch (server) {
+                    case LeaderZooKeeperServer leader -> leader.commitProcessor;
+                    case LearnerZooKeeperServer learner -> learner.commitProcessor;
+                    default -> null;
+                });
+    }
+
+    public static boolean isStopped(CommitProcessor processor) {
+        return processor.stopped;
+    }
+
+    public static QuorumPacket ping(byte[] data) {
+        return new QuorumPacket(Leader.PING, 0, data, null);
+    }
+
+    public static QuorumPacket revalidation(byte[] data) {
+        return new QuorumPacket(Leader.REVALIDATE, -1, data, null);
+    }
+
+    public static long sid(LearnerHandler learner) {
+        return learner.getSid();
+    }
+
+    /** Counted from the end of the learner's synchronization. */
+    public static long packetsFrom(LearnerHandler learner) {
+        return learner.packetsReceived.get();
+    }
+
+    public static void sendTo(LearnerHandler learner, QuorumPacket packet) {
+        learner.queuePacket(packet);
+    }
+
+    public static void sendToLeader(Learner learner, QuorumPacket packet) throws IOException {
+        learner.writePacket(packet, true);
+    }
+
+    public static void sendToLeader(Learner learner, Request request) throws IOException {
+        learner.request(request);
+    }
+
+    public static void readFrom(Learner learner, InputArchive leader) {
+        learner.leaderIs = leader;
+    }
+
+    public static ZooKeeperServer server(Learner learner) {
+        return learner.zk;
+    }
+
+    /** The timeouts of the sessions that were active since the last call, in milliseconds. */
+    public static Map<Long, Integer> takeTouches(Learner learner) {
+        return learner.zk.getTouchSnapshot();
+    }
+}

@@ -1,0 +1,45 @@
+package io.arkeeper.member.server.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.RequestProcessor;
+import org.apache.zookeeper.server.RequestRecord;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CheckedPrepRequestProcessorTest {
+
+    private record Recorder(List<Long> zxids) implements RequestProcessor {
+
+        @Override
+        public void processRequest(Request request) {
+            zxids.add(request.getHdr().getZxid());
+        }
+
+        @Override
+        public void shutdown() {}
+    }
+
+    @Test
+    void eachUnreadableChangeGetsAZxidOfItsOwn(@TempDir Path data) throws Exception {
+        ZooKeeperServer server = new ZooKeeperServer(new FileTxnSnapLog(data.toFile(), data.toFile()));
+        server.setZxid(7);
+        Recorder next = new Recorder(new ArrayList<>());
+        CheckedPrepRequestProcessor processor =
+                new CheckedPrepRequestProcessor(server, next, new ClientRecorder(false));
+
+        for (int xid = 1; xid <= 2; xid++) {
+            processor.pRequest(
+                    new Request(null, 1, xid, OpCode.create, RequestRecord.fromBytes(new byte[] {0}), List.of()));
+        }
+
+        assertThat(next.zxids()).containsExactly(8L, 9L);
+    }
+}

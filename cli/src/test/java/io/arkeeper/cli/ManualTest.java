@@ -21,15 +21,7 @@ final class ManualTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "commands.md",
-                "connect.md",
-                "operate.md",
-                "troubleshoot.md",
-                "monitoring.md",
-                "investigate.md",
-                "console.md"
-            })
+            strings = {"commands.md", "connect.md", "operate.md", "troubleshoot.md", "monitoring.md", "investigate.md"})
     void everyCommandIsUnderstood(String page) {
         List<String> lines = ManualPage.of(page).commands().stream()
                 .map(line -> line.replaceFirst("^sudo ", ""))

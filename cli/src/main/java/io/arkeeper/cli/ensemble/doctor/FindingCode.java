@@ -3,7 +3,7 @@ package io.arkeeper.cli.ensemble.doctor;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What {@code doctor} can find. The labels are in its JSON and in docs/findings.md, and never change. */
+/** What {@code doctor} can find. The labels are in its JSON and in docs/troubleshoot.md, and never change. */
 public enum FindingCode {
     RELEASE_FAILED(Severity.WARNING),
     ENLARGEMENT_UNFINISHED(Severity.WARNING),

@@ -2,21 +2,16 @@ package io.arkeeper.cli.ensemble.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.arkeeper.testing.ManualPage;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class FindingCodeTest {
     @Test
-    void thePageListsEachCodeWithItsSeverity() throws IOException {
-        List<String> listed = Pattern.compile("(?m)^\\| `([a-z-]+)` \\| ([a-z]+) ")
-                .matcher(Files.readString(Path.of("..", "docs", "findings.md")))
-                .results()
-                .map(row -> row.group(1) + " " + row.group(2))
+    void thePageListsEachCodeWithItsSeverity() {
+        List<String> listed = ManualPage.of("troubleshoot.md").section("## Findings").rows().stream()
+                .map(row -> ManualPage.code(row.getFirst()).getFirst() + " " + row.get(1))
                 .toList();
 
         assertThat(listed)

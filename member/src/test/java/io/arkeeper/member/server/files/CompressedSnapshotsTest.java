@@ -4,26 +4,35 @@ import static io.arkeeper.member.server.files.SampleDatabase.FIRST;
 import static io.arkeeper.member.server.files.SampleDatabase.IN_EACH_LOG;
 import static io.arkeeper.member.server.files.SampleDatabase.LAST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Finding.Weight;
+import io.arkeeper.member.server.store.GuardedDatabase;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Locale;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.persistence.SnapStream.StreamMode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.xerial.snappy.SnappyError;
 
 /** Snapshots written with {@code snapshot.compression.method}, whole, half-written and damaged. */
 final class CompressedSnapshotsTest {
 
     private static final long NEWEST = FIRST + IN_EACH_LOG - 1;
+    private static final int FIRST_BLOCK_LENGTH_AT = 16; // behind the header of Snappy's stream
 
     @TempDir
     private Path root;
@@ -85,6 +94,28 @@ final class CompressedSnapshotsTest {
 
                 startsAllTheSame(state, "flipped by %d at %d".formatted(flip, at));
             }
+        }
+    }
+
+    /** If ZooKeeper's own reader no longer throws here, ZooKeeper has fixed the bug. */
+    @Test
+    void aMemberLoadsAnOlderSnapshot_whereDamageStopsZooKeeperItself() throws IOException {
+        Path snapshot = newest(write(StreamMode.SNAPPY), StreamMode.SNAPPY);
+        byte[] bytes = Files.readAllBytes(snapshot);
+        bytes[FIRST_BLOCK_LENGTH_AT] = (byte) 0xff;
+        Files.write(snapshot, bytes);
+        File logs = root.resolve("log").toFile();
+        File snapshots = root.resolve("data").toFile();
+
+        assertThatThrownBy(() -> restore(new FileTxnSnapLog(logs, snapshots))).isInstanceOf(SnappyError.class);
+        assertThat(restore(new GuardedDatabase(logs, snapshots, _ -> {}))).isEqualTo(LAST);
+    }
+
+    private static long restore(FileTxnSnapLog files) throws IOException {
+        try {
+            return files.restore(new DataTree(), new HashMap<>(), (_, _, _) -> {});
+        } finally {
+            files.close();
         }
     }
 

@@ -1,6 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.server.admission.QuorumSecurity;
 import io.arkeeper.member.server.limits.BlockedAddresses;
@@ -13,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Which messages on the election port reach the election. */
 final class ElectionPortTest {
 
+    private static final Duration DEADLINE = Duration.ofSeconds(20);
     private static final String SERVERS = "server.1=127.0.0.1:2888:3888:participant\nversion=0";
 
     private boolean running = true;
@@ -68,6 +71,29 @@ final class ElectionPortTest {
             }
         } finally {
             timeout.complete(null);
+            port.halt();
+        }
+    }
+
+    /** The connection to a deleted pod looks like this one: it is open, and nothing arrives. */
+    @Test
+    void aServerThatLooksForALeaderClosesItsConnectionToASilentVoter() throws Exception {
+        GuardedPeer peer = peer();
+        peer.setTickTime(100);
+        peer.setSyncLimit(2);
+        peer.initialize();
+        QuorumCnxManager port = peer.createCnxnManager();
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket voter = new Socket(listener.getInetAddress(), listener.getLocalPort())) {
+            voter.getOutputStream().write(PeerMessages.electionOpening(2, "127.0.0.1:3888"));
+            port.receiveConnection(listener.accept());
+            await().atMost(DEADLINE).until(() -> port.connectedToPeer(2));
+
+            await().atMost(DEADLINE)
+                    .until(() -> port.pollRecvQueue(0, TimeUnit.MILLISECONDS) == null && !port.connectedToPeer(2));
+
+            assertThat(voter.getInputStream().read()).as("the connection's end").isNegative();
+        } finally {
             port.halt();
         }
     }

@@ -38,7 +38,7 @@ final class GuardedPeerTest {
         return config;
     }
 
-    private static GuardedPeer peer() throws SaslException {
+    static GuardedPeer peer() throws SaslException {
         return peer(new NoForeignEnsembles());
     }
 

@@ -6,6 +6,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -80,6 +82,22 @@ final class CompactWatchManagerTest {
                                 .size());
             }
         }
+    }
+
+    /** Each request brings its own copy of the path, and ZooKeeper's manager keeps one for each watch. */
+    @Test
+    void watchesOfOnePathShareOneString() {
+        assertThat(storedCopiesOfOnePath(new WatchManager())).isEqualTo(3);
+        assertThat(storedCopiesOfOnePath(new CompactWatchManager())).isOne();
+    }
+
+    private int storedCopiesOfOnePath(IWatchManager manager) {
+        for (int watch = 0; watch < 3; watch++) {
+            manager.addWatch(new String("/a".toCharArray()), new Connection());
+        }
+        Set<String> copies = Collections.newSetFromMap(new IdentityHashMap<>());
+        manager.getWatches().toMap().values().forEach(copies::addAll);
+        return copies.size();
     }
 
     private Function<Managers, Object> call(Random random, List<WatcherMode> modes) {

@@ -35,7 +35,7 @@ final class GuardedPeerTest {
         return config;
     }
 
-    private static GuardedPeer peer() throws SaslException {
+    static GuardedPeer peer() throws SaslException {
         return peer(new NoForeignEnsembles());
     }
 

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Finding.Weight;
-import io.arkeeper.member.server.store.GuardedDatabase;
+import io.arkeeper.member.server.store.GuardedTxnSnapLog;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,7 +108,7 @@ final class CompressedSnapshotsTest {
         File snapshots = root.resolve("data").toFile();
 
         assertThatThrownBy(() -> restore(new FileTxnSnapLog(logs, snapshots))).isInstanceOf(SnappyError.class);
-        assertThat(restore(new GuardedDatabase(logs, snapshots, _ -> {}))).isEqualTo(LAST);
+        assertThat(restore(new GuardedTxnSnapLog(logs, snapshots, _ -> {}))).isEqualTo(LAST);
     }
 
     private static long restore(FileTxnSnapLog files) throws IOException {

@@ -4,6 +4,7 @@ import io.arkeeper.core.InvalidSettings;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.common.Versions;
+import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.SettingsReader;
 import io.arkeeper.member.http.HttpLimits;
@@ -19,6 +20,7 @@ import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.names.AddressResolver;
 import io.arkeeper.member.repair.DatabaseCheck;
+import io.arkeeper.member.running.RunningMember;
 import io.arkeeper.member.server.files.NotApplied;
 import io.arkeeper.member.server.process.ManagedBeans;
 import java.security.SecureRandom;
@@ -112,10 +114,9 @@ public final class Main {
                 new SecureRandom());
         Thread stopper = new Thread(() -> stopCleanly(member), "stop");
         try (MemberHttp http = new MemberHttp(
-                member, metrics, () -> exitCleanly(settings.grace().whole()), startedAt)) {
+                member.parts(), () -> exitCleanly(settings.grace().whole()), startedAt)) {
             http.start();
-            member.locatePeers(
-                    new ServiceReader(api, namespace, settings.topology().peersService()));
+            member.locatePeers(new ServiceReader(api, namespace, settings.topology().peersService()));
             ServiceUtils.setSystemExitProcedure(zooKeeperCode -> zooKeeperExits(member, zooKeeperCode));
             Runtime.getRuntime().addShutdownHook(stopper);
             runOrStay(member);
@@ -131,8 +132,7 @@ public final class Main {
                 throw e;
             }
             fail(e);
-            member.keepRunningAfter(e);
-            member.awaitStop();
+            member.stayBroken(e);
         }
     }
 
@@ -169,7 +169,7 @@ public final class Main {
     }
 
     private void zooKeeperExits(Member member, int zooKeeperCode) {
-        if (member.failure().isPresent()) {
+        if (member.hasFailed()) {
             return; // the member ends already, and with a more precise reason
         }
         LOG.error(

@@ -8,6 +8,7 @@ import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.Ports;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.start.ServerPreparation;
 import io.arkeeper.member.testing.LogLines;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
@@ -214,7 +215,7 @@ final class MemberIT {
         TestNames.lead("127.0.77.9"); // it waits for its name until its log is read: its start sets logging up again
         try (ServerSocket others = new ServerSocket();
                 TestMember member = TestMember.start(changed);
-                LogLines log = LogLines.of(Member.class.getName())) {
+                LogLines log = LogLines.of(ServerPreparation.class.getName())) {
             others.bind(new InetSocketAddress("127.0.77.1", 3889)); // nothing uses it
             TestNames.lead("127.0.77.1");
             member.awaitReady(DEADLINE);

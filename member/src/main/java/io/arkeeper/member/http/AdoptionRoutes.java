@@ -8,8 +8,8 @@ import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.SwitchOrder;
-import io.arkeeper.member.Member;
 import io.arkeeper.member.adopt.MemberAdoption;
+import io.arkeeper.member.running.MemberParts;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -22,16 +22,16 @@ final class AdoptionRoutes {
         Verdict give(MemberAdoption adoption, Tree body) throws IOException;
     }
 
-    static void addTo(Routes control, Member member) {
+    static void addTo(Routes control, MemberParts member) {
         control.on("POST", FollowOrder.PATH, handler(member, (to, body) -> to.follow(FollowOrder.from(body))))
                 .longestBody(FollowOrder.PATH, FollowOrder.LONGEST)
                 .on("POST", AdoptionReport.HOLD_PATH, handler(member, (to, _) -> to.hold()))
                 .on("POST", SwitchOrder.PATH, handler(member, (to, body) -> to.switchOver(SwitchOrder.from(body))));
     }
 
-    private static Routes.Handler handler(Member member, Order order) {
+    private static Routes.Handler handler(MemberParts member, Order order) {
         return body -> {
-            Optional<MemberAdoption> adoption = member.adoption();
+            Optional<MemberAdoption> adoption = member.adoption().current();
             if (adoption.isEmpty() || member.status().content().isEmpty()) {
                 return HttpAnswer.text(409, "it takes no part in an adoption, or has not checked its volume yet");
             }

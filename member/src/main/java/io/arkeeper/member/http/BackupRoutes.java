@@ -5,14 +5,16 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.PresentData;
-import io.arkeeper.member.Member;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.repair.RestoreRequests;
+import io.arkeeper.member.running.MemberParts;
+import io.arkeeper.member.server.EmbeddedServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  *   <tr><td>POST /restore</td><td>202 or 409 for an order; an empty body deletes a replayed backup</td></tr>
  * </table>
  */
-record BackupRoutes(Member member, RestoreRequests restores) {
+record BackupRoutes(MemberParts member, RestoreRequests restores) {
 
     void addTo(Routes control) {
         control.on("POST", "/backup", this::backUp)
@@ -52,8 +54,10 @@ record BackupRoutes(Member member, RestoreRequests restores) {
 
     private HttpAnswer program(String unused) throws IOException {
         member.archiver().ifPresent(Archiver::cancelVerification);
+        List<String> predecessors =
+                member.server().map(EmbeddedServer::predecessors).orElse(List.of());
         return HttpAnswer.json(JSON.std.asString(new FieldWriter()
-                .putAll(restores.programContext())
+                .putAll(restores.programContext(predecessors))
                 .putIfKnown("txnLog", member.settings().txnLog().map(Path::toString))
                 .putIfKnown("saslUsers", member.auth().saslUsers())
                 .put("ownZnodes", PresentData.BUILT_IN_ZNODES + chroots())

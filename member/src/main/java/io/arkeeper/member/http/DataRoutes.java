@@ -4,15 +4,21 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.report.FieldWriter;
-import io.arkeeper.member.Member;
 import io.arkeeper.member.browse.DataRequests;
 import io.arkeeper.member.browse.Refusal;
 import io.arkeeper.member.browse.SubtreeSampler;
 import io.arkeeper.member.browse.ZnodeChanges;
+import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.log.Logging;
+import io.arkeeper.member.running.MemberParts;
+import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.server.StoredTree;
+import io.arkeeper.member.server.admin.UserSessions;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The znodes on {@code controlPort}: each path below {@code /data} takes a POST of JSON, see {@link DataRequests}. A
@@ -22,7 +28,7 @@ final class DataRoutes implements AutoCloseable {
 
     private static final int OTHER_FIELDS = 1 << 16; // bytes
 
-    private final Member member;
+    private final MemberParts member;
     private final int requestBytes;
     private final SubtreeSampler sampler;
     private final DataRequests requests;
@@ -31,14 +37,14 @@ final class DataRoutes implements AutoCloseable {
         Map<String, Object> answer(Tree request) throws InterruptedException;
     }
 
-    DataRoutes(Member member) {
+    DataRoutes(MemberParts member) {
         this.member = member;
         this.requestBytes = member.settings().zooCfg().limits().requestBytes();
-        this.sampler = new SubtreeSampler(member::tree, InstantSource.system());
-        this.requests = new DataRequests(
-                member::tree,
-                new ZnodeChanges(member.userSessions()::open, requestBytes, Logging.superuser()),
-                sampler);
+        Supplier<Optional<StoredTree>> tree = () -> member.server().flatMap(EmbeddedServer::tree);
+        UserSessions sessions = new UserSessions(new BindAddresses(member.settings()).clients(), member.superusers());
+        this.sampler = new SubtreeSampler(tree, InstantSource.system());
+        this.requests =
+                new DataRequests(tree, new ZnodeChanges(sessions::open, requestBytes, Logging.superuser()), sampler);
     }
 
     void addTo(Routes control) {

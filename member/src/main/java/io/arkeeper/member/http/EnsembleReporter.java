@@ -13,9 +13,11 @@ import io.arkeeper.core.membership.MembershipStep.Wait;
 import io.arkeeper.core.membership.Presence;
 import io.arkeeper.core.report.EnsembleReport;
 import io.arkeeper.core.report.MembershipView;
-import io.arkeeper.member.Member;
+import io.arkeeper.member.membership.LeaderLoop;
 import io.arkeeper.member.membership.MembershipReport;
 import io.arkeeper.member.membership.PerformedChange;
+import io.arkeeper.member.running.MemberParts;
+import io.arkeeper.member.running.RunningMember;
 import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.status.MemberStatus;
 import java.io.IOException;
@@ -30,9 +32,9 @@ import java.util.TreeMap;
 /** Collects the member's {@link EnsembleReport}. */
 final class EnsembleReporter {
 
-    private final Member member;
+    private final MemberParts member;
 
-    EnsembleReporter(Member member) {
+    EnsembleReporter(MemberParts member) {
         this.member = member;
     }
 
@@ -42,7 +44,8 @@ final class EnsembleReporter {
 
     private EnsembleReport report(MemberStatus status) {
         Optional<EnsembleConfig> config = status.config();
-        Optional<MembershipReport> membership = member.membership();
+        Optional<LeaderLoop> loop = member.running().get().map(RunningMember::membership);
+        Optional<MembershipReport> membership = loop.flatMap(LeaderLoop::report);
         return new EnsembleReport(
                 status.server().flatMap(ServerView::leader).map(this::name),
                 config.map(known -> "0x" + known.versionText()),
@@ -51,7 +54,7 @@ final class EnsembleReporter {
                 membership.map(next ->
                         new MembershipView(kind(next.step()), next.step().reason(), next.target())),
                 membership.flatMap(MembershipReport::view).map(this::seen),
-                member.lastChange().map(this::lastChange));
+                loop.flatMap(LeaderLoop::lastChange).map(this::lastChange));
     }
 
     private EnsembleReport.LastChange lastChange(PerformedChange last) {

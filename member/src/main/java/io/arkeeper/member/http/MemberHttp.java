@@ -5,7 +5,6 @@ import io.arkeeper.core.ControlPortHint;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.report.EnsembleReport;
 import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.member.Member;
 import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.log.LogLevel;
@@ -15,6 +14,10 @@ import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.peers.MemberAddress;
 import io.arkeeper.member.repair.Repair;
 import io.arkeeper.member.repair.RestoreRequests;
+import io.arkeeper.member.running.MemberParts;
+import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.server.admin.RefusedRequest;
+import io.arkeeper.member.server.admin.TrialWrite;
 import io.arkeeper.member.server.limits.BlockedAddresses;
 import io.arkeeper.member.status.Health;
 import io.arkeeper.member.superuser.SuperuserSessions;
@@ -91,14 +94,14 @@ public final class MemberHttp implements AutoCloseable {
      * @param stop asks for a clean stop and returns at once
      * @param startedAt when the process started
      */
-    public MemberHttp(Member member, Metrics metrics, Runnable stop, Instant startedAt) {
+    public MemberHttp(MemberParts member, Runnable stop, Instant startedAt) {
+        Metrics metrics = member.metrics();
         MemberSettings settings = member.settings();
         BindAddresses ports = new BindAddresses(settings);
         Health health = new Health(member::status, System::nanoTime);
-        ReadyAnswer ready = new ReadyAnswer(
-                health::ready,
-                longest -> member.awaitStatus(
-                        status -> !status.state().mayServe() || health.ready().yes(), longest));
+        ReadyAnswer ready = new ReadyAnswer(health::ready, longest -> member.context()
+                .status()
+                .await(status -> !status.state().mayServe() || health.ready().yes(), longest));
         MemberReporter report = new MemberReporter(member, health, startedAt, InstantSource.system());
         refused = metrics.counts("arkeeper_http_refused_total", "Requests that were refused", "port", "status");
         unread = metrics.counts("arkeeper_http_unread_total", "Connections without a readable request", "port");
@@ -146,18 +149,19 @@ public final class MemberHttp implements AutoCloseable {
                     stop.run();
                     return HttpAnswer.text(202, "stopping");
                 });
-        control.on("POST", "/write", body -> written(member))
+        control.on("POST", "/write", body -> written(new TrialWrite(ports.clients(), member.random())))
                 .on("POST", "/superuser", body -> ticket(member.superusers(), body));
         control.on("GET", MEMBER, self).on("GET", ENSEMBLE, all);
-        restores = new RestoreRequests(member, stop);
+        restores = new RestoreRequests(member.context(), member.disk(), stop);
         new BackupRoutes(member, restores).addTo(control);
         AdoptionRoutes.addTo(control, member);
         data = new DataRoutes(member);
         data.addTo(control);
         control.refuseWebPages();
-        new ActivityRoutes(member::activity).addTo(control);
+        new ActivityRoutes(() -> member.server().map(EmbeddedServer::activity)).addTo(control);
         control.on("POST", "/fence", body -> ordered(member.fence().add(body), () -> {}));
-        Repair repair = new Repair(member);
+        Repair repair =
+                new Repair(member.context(), member.disk(), member.adoption()::current, member.applyFailures()::last);
         control.on("GET", "/disk", body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
                 .on("GET", "/copies", body -> HttpAnswer.json(JSON.std.asString(repair.copies())))
                 .on("POST", "/resync", body -> ordered(repair.resync(body), stop))
@@ -176,9 +180,15 @@ public final class MemberHttp implements AutoCloseable {
         return () -> unread.add(1, port);
     }
 
-    private static HttpAnswer written(Member member) {
-        Verdict verdict = member.writes();
-        return HttpAnswer.text(verdict.yes() ? 200 : 503, verdict.reason());
+    private static HttpAnswer written(TrialWrite write) {
+        try {
+            return HttpAnswer.text(200, "wrote " + write.perform());
+        } catch (RefusedRequest e) {
+            return HttpAnswer.text(503, e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return HttpAnswer.text(503, "interrupted");
+        }
     }
 
     private static HttpAnswer ticket(SuperuserSessions superusers, String body) {
@@ -205,7 +215,7 @@ public final class MemberHttp implements AutoCloseable {
     }
 
     /** Once all members use TLS, requests in plaintext get no answer on the pod network. */
-    private static Routes.Handler inPlaintext(Member member, Routes.Handler handler) {
+    private static Routes.Handler inPlaintext(MemberParts member, Routes.Handler handler) {
         HttpAnswer refusal = HttpAnswer.text(
                 426,
                 ControlPortHint.sentence(member.settings().topology().ports().control()));

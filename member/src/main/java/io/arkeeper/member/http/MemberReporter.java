@@ -13,11 +13,11 @@ import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
 import io.arkeeper.core.report.VolumeReport;
 import io.arkeeper.core.tls.TlsMaterial;
-import io.arkeeper.member.Member;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.auth.MemberAuth;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.common.Versions;
+import io.arkeeper.member.running.MemberParts;
 import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.status.Health;
 import io.arkeeper.member.status.MemberStatus;
@@ -25,18 +25,19 @@ import io.arkeeper.member.tls.MemberTls;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Collects the member's {@link MemberReport}. */
 final class MemberReporter {
 
-    private final Member member;
+    private final MemberParts member;
     private final Health health;
     private final Instant startedAt;
     private final InstantSource clock;
 
-    MemberReporter(Member member, Health health, Instant startedAt, InstantSource clock) {
+    MemberReporter(MemberParts member, Health health, Instant startedAt, InstantSource clock) {
         this.member = member;
         this.health = health;
         this.startedAt = startedAt;
@@ -74,7 +75,7 @@ final class MemberReporter {
                 server.flatMap(view -> hex(view.differsSince())),
                 server.map(view -> (long) view.connections()),
                 server.map(view -> (long) view.znodes()),
-                Optional.of(member.topology().servers()),
+                Optional.of(member.context().topology().get().servers()),
                 status.isLeaving(),
                 proposes ? Optional.empty() : ensemble,
                 proposes ? ensemble : Optional.empty(),
@@ -83,16 +84,19 @@ final class MemberReporter {
                 member.archiver().flatMap(Archiver::state),
                 member.tls().map(MemberReporter::tls),
                 auth(member.auth()),
-                member.adoption().map(MemberAdoption::report),
-                member.applyFailure(),
-                member.unreachable());
+                member.adoption().current().map(MemberAdoption::report),
+                member.applyFailures().last(),
+                member.running()
+                        .get()
+                        .map(running -> running.unreachable().addresses())
+                        .orElse(List.of()));
     }
 
     private VolumeReport volume(MemberStatus status) {
         return new VolumeReport(
                 status.content().map(DiskContent::name),
                 member.settings().data().toString(),
-                member.diskUsage(),
+                member.disk().get().map(disk -> disk.space().usage()),
                 status.alarm());
     }
 

@@ -1,19 +1,15 @@
 package io.arkeeper.member.membership;
 
-import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Topology;
 import io.arkeeper.member.config.MemberSettings;
-import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.server.ServerView;
-import io.arkeeper.member.status.MemberStatus;
+import io.arkeeper.member.status.MemberContext;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** What a voter does with {@code rbac.markUnreachable}: it probes the other members, and as leader marks their pods. */
@@ -22,16 +18,12 @@ public final class UnreachableMembers implements AutoCloseable {
     private final Reachability reachability;
     private final UnreachableMarker marker;
 
-    public UnreachableMembers(
-            MemberSettings settings,
-            Supplier<MemberStatus> status,
-            Supplier<Collection<MemberId>> others,
-            PeerQuestions questions,
-            PodReadiness pods) {
+    public UnreachableMembers(MemberContext context, PodReadiness pods) {
+        MemberSettings settings = context.settings();
         Topology topology = settings.topology();
         isWanted = settings.options().markUnreachable() && !settings.identity().isObserver();
         reachability = new Reachability(
-                others,
+                context::others,
                 id -> resolve(topology.host(id)),
                 address ->
                         ConnectionProbe.isSilentAtHttp(address, topology.ports().http()),
@@ -40,14 +32,15 @@ public final class UnreachableMembers implements AutoCloseable {
                         Thread.ofPlatform().daemon().name("reachability-", 1).factory()));
         marker = new UnreachableMarker(
                 settings.identity(),
-                () -> status.get()
+                () -> context.status()
+                        .get()
                         .server()
                         .filter(view -> view.serving()
                                 && view.leader()
                                         .equals(Optional.of(settings.identity().id())))
                         .map(ServerView::config),
                 reachability::unreachable,
-                ids -> questions.reports(ids).entrySet().stream()
+                ids -> context.questions().reports(ids).entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, answer -> answer.getValue().unreachable())),
                 address -> ConnectionProbe.isSilent(address, topology.ports().election()),

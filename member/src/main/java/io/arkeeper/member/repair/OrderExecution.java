@@ -12,6 +12,7 @@ import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,17 +35,12 @@ public final class OrderExecution {
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
 
-    public OrderExecution(
-            MemberIdentity self,
-            MemberDisk disk,
-            CurrentStatus status,
-            Supplier<Topology> topology,
-            PeerQuestions questions) {
-        this.self = self;
+    public OrderExecution(MemberContext context, MemberDisk disk) {
+        this.self = context.self();
         this.disk = disk;
-        this.status = status;
-        this.topology = topology;
-        this.questions = questions;
+        this.status = context.status();
+        this.topology = context.topology();
+        this.questions = context.questions();
     }
 
     public void carryOut(DiskOrder order, DiskFinding found) {

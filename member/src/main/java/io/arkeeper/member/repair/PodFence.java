@@ -2,8 +2,10 @@ package io.arkeeper.member.repair;
 
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Topology;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.member.disk.FenceFile;
+import io.arkeeper.member.status.MemberContext;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -42,10 +45,20 @@ public final class PodFence implements Predicate<InetAddress> {
      * @param mayFence judges a pod's name
      * @param isOfAMember whether a member's name resolves to an address
      */
-    public PodFence(Function<String, Verdict> mayFence, Predicate<InetAddress> isOfAMember, InstantSource clock) {
+    PodFence(Function<String, Verdict> mayFence, Predicate<InetAddress> isOfAMember, InstantSource clock) {
         this.mayFence = mayFence;
         this.isOfAMember = isOfAMember;
         this.clock = clock;
+    }
+
+    public static PodFence of(MemberContext context) {
+        Predicate<MemberId> serves =
+                id -> context.questions().ask(Set.of(id)).get(id).serves();
+        Topology topology = context.settings().topology();
+        return new PodFence(
+                pod -> judge(context.self(), pod, context.others(), serves),
+                address -> context.others().stream().anyMatch(id -> resolvesTo(topology.host(id), address)),
+                InstantSource.system());
     }
 
     public synchronized void open(FenceFile own) {
@@ -94,8 +107,7 @@ public final class PodFence implements Predicate<InetAddress> {
     }
 
     /** A member that serves may hold acknowledged writes that most others lack, although its node is not ready. */
-    public static Verdict judge(
-            MemberIdentity self, String pod, Collection<MemberId> others, Predicate<MemberId> serves) {
+    static Verdict judge(MemberIdentity self, String pod, Collection<MemberId> others, Predicate<MemberId> serves) {
         return others.stream()
                 .filter(id -> self.podName(id).equals(pod))
                 .findFirst()
@@ -104,7 +116,7 @@ public final class PodFence implements Predicate<InetAddress> {
                 .orElseGet(() -> Verdict.no(pod + " is not another member of its ensemble"));
     }
 
-    public static boolean resolvesTo(String host, InetAddress address) {
+    private static boolean resolvesTo(String host, InetAddress address) {
         try {
             return List.of(InetAddress.getAllByName(host)).contains(address);
         } catch (UnknownHostException e) {

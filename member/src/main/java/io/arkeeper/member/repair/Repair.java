@@ -15,16 +15,17 @@ import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.FieldWriter;
-import io.arkeeper.member.Member;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.common.Versions;
 import io.arkeeper.member.disk.DatabaseCopies;
 import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.DiskPaths;
+import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.peers.PeerReport;
 import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.DatabaseReport;
+import io.arkeeper.member.status.MemberContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -48,17 +50,28 @@ public final class Repair {
     private static final Verdict ADOPTING =
             Verdict.no("it takes over an old ensemble; continue with 'arkeeper adopt', or add --abort to that");
 
-    private final Member member;
+    private final MemberContext context;
+    private final Supplier<Optional<MemberDisk>> disk;
+    private final Supplier<Optional<MemberAdoption>> adoption;
+    private final Supplier<Optional<ApplyFailure>> applyFailure;
 
-    public Repair(Member member) {
-        this.member = member;
+    /** @param disk is empty until the volume is locked, and present from then on */
+    public Repair(
+            MemberContext context,
+            Supplier<Optional<MemberDisk>> disk,
+            Supplier<Optional<MemberAdoption>> adoption,
+            Supplier<Optional<ApplyFailure>> applyFailure) {
+        this.context = context;
+        this.disk = disk;
+        this.adoption = adoption;
+        this.applyFailure = applyFailure;
     }
 
     /** The state of the database on its volume. Reads all of it. */
     public Map<String, Object> disk() throws IOException {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", member.settings().identity().podName());
-        member.status().config().ifPresent(config -> {
+        fields.put("name", context.self().podName());
+        context.status().get().config().ifPresent(config -> {
             fields.put("configVersion", Zxid.text(config.version()));
             fields.put("config", config.lines());
         });
@@ -70,19 +83,19 @@ public final class Repair {
     }
 
     private Optional<DatabaseState> state() throws IOException {
-        if (member.disk().isEmpty()) {
+        if (disk.get().isEmpty()) {
             return Optional.empty();
         }
-        DiskPaths paths = member.disk().get().paths();
+        DiskPaths paths = disk.get().orElseThrow().paths();
         return Optional.of(new DatabaseFiles(paths.snapshots(), paths.logs()).read());
     }
 
     /** @param inFavourOf the pod from which the ensemble is formed again; empty while there is a quorum */
     public Verdict resync(String inFavourOf) {
-        if (member.disk().isEmpty()) {
+        if (disk.get().isEmpty()) {
             return notCheckedYet();
         }
-        SortedMap<MemberId, PeerReport> peers = member.reports();
+        SortedMap<MemberId, PeerReport> peers = context.reports();
         Verdict verdict = adoption()
                 .map(report -> inFavourOf.isEmpty()
                                 && report.phase() == AdoptionPhase.FOLLOWING
@@ -92,8 +105,8 @@ public final class Repair {
                 .orElseGet(() -> inFavourOf.isEmpty() ? withQuorum(peers) : withoutQuorum(inFavourOf, peers));
         return verdict.yes()
                 ? tooManyCopies().orElseGet(() -> {
-                    member.disk()
-                            .get()
+                    disk.get()
+                            .orElseThrow()
                             .orders()
                             .give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
                     return verdict;
@@ -102,13 +115,13 @@ public final class Repair {
     }
 
     private Optional<Verdict> tooManyCopies() {
-        return member.disk().map(disk -> disk.copies().mayAdd()).filter(room -> !room.yes());
+        return disk.get().map(own -> own.copies().mayAdd()).filter(room -> !room.yes());
     }
 
     /** The copies of earlier data on its volumes, and why it would refuse another. */
     public Map<String, Object> copies() throws IOException {
         List<DatabaseCopies.Copy> copies =
-                member.disk().isPresent() ? member.disk().get().copies().list() : List.of();
+                disk.get().isPresent() ? disk.get().orElseThrow().copies().list() : List.of();
         return new FieldWriter()
                 .put("copies", copies.stream().map(Repair::fields).toList())
                 .putIfKnown("refusal", tooManyCopies().map(Verdict::reason))
@@ -125,7 +138,7 @@ public final class Repair {
     }
 
     private Optional<AdoptionReport> adoption() {
-        return member.adoption().map(MemberAdoption::report).filter(AdoptionReport::isPending);
+        return adoption.get().map(MemberAdoption::report).filter(AdoptionReport::isPending);
     }
 
     private static Verdict notCheckedYet() {
@@ -141,8 +154,9 @@ public final class Repair {
                 .filter(PeerStatement::serves)
                 .flatMap(statement -> ((Answered) statement).config().stream())
                 .max(Comparator.comparingLong(EnsembleConfig::version));
-        boolean leads = member.status().server().filter(ServerView::leads).isPresent();
-        Verdict verdict = Resync.judge(member.settings().identity().id(), known, serving, leads);
+        boolean leads =
+                context.status().get().server().filter(ServerView::leads).isPresent();
+        Verdict verdict = Resync.judge(context.self().id(), known, serving, leads);
         String silence = silence(peers);
         return verdict.yes() || leads || silence.isEmpty()
                 ? verdict
@@ -154,7 +168,7 @@ public final class Repair {
                 .filter(peer -> !peer.getValue().statement().serves())
                 .map(peer -> "%s: %s"
                         .formatted(
-                                member.settings().identity().podName(peer.getKey()),
+                                context.self().podName(peer.getKey()),
                                 peer.getValue().statement() instanceof Silent silent
                                         ? silent.reason()
                                         : "it does not serve"))
@@ -167,14 +181,14 @@ public final class Repair {
     }
 
     private Optional<Verdict> servingMember(SortedMap<MemberId, PeerReport> peers) {
-        if (member.status().server().filter(ServerView::serving).isPresent()) {
+        if (context.status().get().serves()) {
             return Optional.of(Verdict.no("it serves as part of a quorum, so there is nothing to recover"));
         }
         return peers.entrySet().stream()
                 .filter(peer -> peer.getValue().statement().serves())
                 .findFirst()
                 .map(peer -> Verdict.no("%s serves as part of a quorum, so there is nothing to recover"
-                        .formatted(member.settings().identity().podName(peer.getKey()))));
+                        .formatted(context.self().podName(peer.getKey()))));
     }
 
     /** @param body JSON: {@code id}, {@code epoch}, and as the operator saw them {@code restorable} and how many transactions to {@code skip} */
@@ -190,11 +204,12 @@ public final class Repair {
                 || !(fields.get("restorable") instanceof String restorable)) {
             return Verdict.no("the order lacks id, epoch or restorable; run 'arkeeper recover'");
         }
-        if (member.disk().isEmpty()) {
+        if (disk.get().isEmpty()) {
             return notCheckedYet();
         }
-        List<Long> skipped = member.applyFailure()
-                .filter(_ -> member.status().cause() == Cause.TRANSACTION_FAILED)
+        List<Long> skipped = applyFailure
+                .get()
+                .filter(_ -> context.status().get().cause() == Cause.TRANSACTION_FAILED)
                 .map(ApplyFailure::zxids)
                 .orElse(List.of());
         if (!fields.getOrDefault("skip", 0).equals(skipped.size())) {
@@ -204,13 +219,13 @@ public final class Repair {
         }
         return adoption()
                 .map(_ -> ADOPTING)
-                .or(() -> servingMember(member.reports()))
+                .or(() -> servingMember(context.reports()))
                 .or(() -> otherData(restorable))
                 .or(this::tooManyCopies)
                 .or(this::missingSpace)
                 .orElseGet(() -> {
-                    member.disk()
-                            .get()
+                    disk.get()
+                            .orElseThrow()
                             .orders()
                             .give(new DiskOrder.Reform(id, Instant.now(), epoch.longValue(), skipped));
                     return Verdict.yes("copies its database, then forms the ensemble again");
@@ -232,8 +247,8 @@ public final class Repair {
     }
 
     private Optional<Verdict> missingSpace() {
-        long needed = member.disk().get().repair().backupSize();
-        long free = member.disk().get().space().usage().freeBytes();
+        long needed = disk.get().orElseThrow().repair().backupSize();
+        long free = disk.get().orElseThrow().space().usage().freeBytes();
         return free > needed
                 ? Optional.empty()
                 : Optional.of(Verdict.no("the copy of its database takes %d bytes and %d are free; enlarge the volume"

@@ -3,10 +3,8 @@ package io.arkeeper.member.repair;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
-import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Obstacle;
 import io.arkeeper.core.Role;
-import io.arkeeper.core.Topology;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.backup.RestoreStart;
 import io.arkeeper.core.database.Zxid;
@@ -17,10 +15,8 @@ import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.RestoreFiles;
 import io.arkeeper.member.disk.RestoreOrder;
-import io.arkeeper.member.peers.PeerQuestions;
-import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
-import io.arkeeper.member.status.StopRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,18 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries out at the start what {@link RestoreRequests} has begun, and waits as {@link RestoreStart} says. */
-public record RestoreExecution(
-        MemberIdentity self,
-        MemberDisk disk,
-        CurrentStatus status,
-        StopRequest stop,
-        Supplier<Topology> topology,
-        PeerQuestions questions) {
+public record RestoreExecution(MemberContext context, MemberDisk disk) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreExecution.class);
     private static final Duration ASK = Duration.ofMillis(200);
@@ -48,25 +37,26 @@ public record RestoreExecution(
     public DiskFinding carryOut(DiskFinding before) {
         RestoreFiles files = new RestoreFiles(disk.paths());
         Optional<RestoreOrder> begun = files.begun();
-        if (begun.isEmpty() || stop.isGiven()) {
+        if (begun.isEmpty() || context.stop().isGiven()) {
             return before;
         }
         RestoreOrder order = begun.get();
-        boolean isSource = order.source().equals(self.id());
+        boolean isSource = order.source().equals(context.self().id());
         if (!isSource || !files.isInstalled()) {
             setAside(before, order);
         }
         if (isSource) {
             files.install(
-                    self,
+                    context.self(),
                     order.ensemble(),
                     EnsembleConfig.of(
-                            Zxid.endOf(order.epoch()), List.of(topology.get().seat(self.id(), Role.VOTER))));
+                            Zxid.endOf(order.epoch()),
+                            List.of(context.topology().get().seat(context.self().id(), Role.VOTER))));
         }
         DiskFinding found = disk.survey().find();
-        status.update(now -> now.holding(found));
+        context.status().update(now -> now.holding(found));
         await(order, isSource);
-        if (!stop.isGiven() && files.begun().equals(begun)) {
+        if (!context.stop().isGiven() && files.begun().equals(begun)) {
             files.finish();
         }
         return found;
@@ -76,25 +66,25 @@ public record RestoreExecution(
     private void setAside(DiskFinding found, RestoreOrder order) {
         if (found.content() != DiskContent.AWAITING_SYNC || found.config().isPresent()) {
             disk.orders().give(new DiskOrder.Resync(order.ensemble().value(), Instant.now()));
-            disk.repair().resync(self);
+            disk.repair().resync(context.self());
             disk.prepare();
             LOG.info("moved its data aside for the restore of ensemble {}", order.ensemble());
         }
     }
 
     private void await(RestoreOrder order, boolean isSource) {
-        while (!stop.isGiven()) {
+        while (!context.stop().isGiven()) {
             Set<MemberId> asked = new TreeSet<>(order.voters());
-            asked.addAll(topology.get().wanted());
-            Map<MemberId, PeerStatement> peers = questions.ask(asked);
+            asked.addAll(context.topology().get().wanted());
+            Map<MemberId, PeerStatement> peers = context.questions().ask(asked);
             Verdict start = isSource
-                    ? RestoreStart.ofRestored(self, order.voters(), peers)
+                    ? RestoreStart.ofRestored(context.self(), order.voters(), peers)
                     : RestoreStart.ofOther(order.ensemble(), peers);
             if (start.yes()) {
                 return;
             }
-            status.enter(MemberState.ASKING_PEERS, new Obstacle(Cause.RESTORING, start.reason()));
-            stop.pause(ASK);
+            context.status().enter(MemberState.ASKING_PEERS, new Obstacle(Cause.RESTORING, start.reason()));
+            context.stop().pause(ASK);
         }
     }
 }

@@ -3,14 +3,15 @@ package io.arkeeper.member.repair;
 import io.arkeeper.core.HostAndPort;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.backup.RestoreStart;
-import io.arkeeper.member.Member;
 import io.arkeeper.member.backup.ReplayMemory;
 import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.DiskPaths;
+import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.RestoreFiles;
 import io.arkeeper.member.disk.RestoreOrder;
+import io.arkeeper.member.status.MemberContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,18 +32,20 @@ public final class RestoreRequests implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRequests.class);
     private static final int QUICK_QUESTIONS = 600; // two minutes; after that the command was probably interrupted
 
-    private final Member member;
+    private final MemberContext context;
+    private final Supplier<Optional<MemberDisk>> disk;
     private final Runnable restart;
     private final RestoreFiles files;
     private final AtomicInteger asked = new AtomicInteger();
     private Optional<Loop> watching = Optional.empty();
 
     /** @param restart returns at once */
-    public RestoreRequests(Member member, Runnable restart) {
-        this.member = member;
+    public RestoreRequests(MemberContext context, Supplier<Optional<MemberDisk>> disk, Runnable restart) {
+        this.context = context;
+        this.disk = disk;
         this.restart = restart;
         this.files = new RestoreFiles(
-                new DiskPaths(member.settings().data(), member.settings().txnLog()));
+                new DiskPaths(context.settings().data(), context.settings().txnLog()));
     }
 
     /** Watches the source, if the volume has an order. */
@@ -58,8 +62,8 @@ public final class RestoreRequests implements AutoCloseable {
 
     private void look() {
         files.expected()
-                .filter(_ -> member.status().content().isPresent())
-                .filter(order -> member.reports().values().stream()
+                .filter(_ -> context.status().get().content().isPresent())
+                .filter(order -> context.reports().values().stream()
                         .anyMatch(peer -> RestoreStart.belongsTo(order.ensemble(), peer.statement())))
                 .ifPresent(this::follow);
     }
@@ -68,7 +72,7 @@ public final class RestoreRequests implements AutoCloseable {
         if (!files.expected().equals(Optional.of(order))) {
             return;
         }
-        if (member.status().ensemble().equals(Optional.of(order.ensemble()))) {
+        if (context.status().get().ensemble().equals(Optional.of(order.ensemble()))) {
             files.forget(); // it was down, and has joined like any member with outdated data
         } else {
             begin(order);
@@ -77,16 +81,16 @@ public final class RestoreRequests implements AutoCloseable {
 
     /** @param body a {@link RestoreOrder} */
     public synchronized Verdict order(String body) {
-        if (member.status().content().isEmpty()) {
+        if (context.status().get().content().isEmpty()) {
             return Verdict.no("it has not checked its volume yet");
         }
-        Verdict room = member.disk().orElseThrow().copies().mayAdd();
+        Verdict room = disk.get().orElseThrow().copies().mayAdd();
         if (!room.yes()) {
             return room;
         }
         try {
             RestoreOrder order = RestoreOrder.parse(body);
-            if (!order.source().equals(member.settings().identity().id())) {
+            if (!order.source().equals(context.self().id())) {
                 files.expect(order);
                 watch();
                 return Verdict.yes("follows once the restore has begun");
@@ -114,12 +118,12 @@ public final class RestoreRequests implements AutoCloseable {
     }
 
     /** What the program that reads backups needs to know of this member. It holds no secret. */
-    public Map<String, Object> programContext() throws IOException {
-        MemberSettings settings = member.settings();
+    public Map<String, Object> programContext(List<String> predecessors) throws IOException {
+        MemberSettings settings = context.settings();
         BindAddresses ports = new BindAddresses(settings);
         String host = ports.loopback(0).getAddress().getHostAddress();
-        List<String> ensembles = new ArrayList<>(member.predecessors());
-        member.status().ensemble().ifPresent(own -> ensembles.add(own.value()));
+        List<String> ensembles = new ArrayList<>(predecessors);
+        context.status().get().ensemble().ifPresent(own -> ensembles.add(own.value()));
         return Map.of(
                 "settings",
                 settings.backup().variables(),

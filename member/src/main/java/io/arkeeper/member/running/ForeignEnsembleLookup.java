@@ -8,6 +8,7 @@ import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.server.admission.ForeignEnsembles;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberStatus;
 import java.net.InetAddress;
 import java.util.List;
@@ -31,10 +32,10 @@ public final class ForeignEnsembleLookup implements ForeignEnsembles {
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
 
-    public ForeignEnsembleLookup(CurrentStatus status, Supplier<Topology> topology, PeerQuestions questions) {
-        this.status = status;
-        this.topology = topology;
-        this.questions = questions;
+    ForeignEnsembleLookup(MemberContext context) {
+        this.status = context.status();
+        this.topology = context.topology();
+        this.questions = context.questions();
     }
 
     @Override

@@ -9,10 +9,14 @@ import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.metrics.BackupMetrics;
 import io.arkeeper.member.metrics.Metrics;
+import io.arkeeper.member.peers.PeerReport;
 import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.server.files.LogTail;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import java.time.Duration;
+import java.util.List;
 
 /** The backup of a member with a {@code backup.target}, for as long as its server runs. */
 public final class MemberBackup implements AutoCloseable {
@@ -21,9 +25,11 @@ public final class MemberBackup implements AutoCloseable {
 
     private final Archiver archiver;
     private final Loop purging;
+    private final boolean purges;
 
-    public MemberBackup(
-            MemberSettings settings, MemberDisk disk, EmbeddedServer server, CurrentStatus status, Metrics metrics) {
+    MemberBackup(MemberContext context, MemberDisk disk, EmbeddedServer server, Metrics metrics) {
+        MemberSettings settings = context.settings();
+        CurrentStatus status = context.status();
         LogTail log = new LogTail(disk.paths().snapshots(), disk.paths().logs());
         ZooCfg zooCfg = settings.zooCfg();
         PostponedPurge purge = new PostponedPurge(log, zooCfg.snapRetain(), Duration.ofHours(zooCfg.purgeHours()));
@@ -38,10 +44,17 @@ public final class MemberBackup implements AutoCloseable {
                 LOOK_FOR_PURGE,
                 () -> purge.runIfDue(archiver.archivedZxid(), disk.space().ofEach()));
         new BackupMetrics(metrics, archiver::state).register();
-        server.leavePurgeToCaller();
-        server.recordClients();
+        purges = zooCfg.purgeHours() > 0;
+        archiver.compareClockWith(() -> status.get()
+                .server()
+                .flatMap(ServerView::leader)
+                .map(id -> context.questions().reports(List.of(id)).get(id))
+                .flatMap(PeerReport::time));
+    }
+
+    void start() {
         archiver.start();
-        if (zooCfg.purgeHours() > 0) {
+        if (purges) {
             purging.start();
         }
     }

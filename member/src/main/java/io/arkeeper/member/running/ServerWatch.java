@@ -20,6 +20,7 @@ import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.MemberStatus;
 import java.time.Duration;
@@ -59,21 +60,18 @@ public final class ServerWatch implements AutoCloseable {
      * @param adopting what the member does while it takes over an old ensemble
      * @param whenForeign is told why the member must stop electing: the others belong to another ensemble
      */
-    public ServerWatch(
-            MemberIdentity self,
+    ServerWatch(
+            MemberContext context,
             EmbeddedServer server,
             EnsembleIdRecorder notes,
-            CurrentStatus status,
-            Supplier<Topology> topology,
-            PeerQuestions questions,
             Supplier<Optional<Obstacle>> adopting,
             Consumer<String> whenForeign) {
-        this.self = self;
+        this.self = context.self();
         this.server = server;
         this.notes = notes;
-        this.status = status;
-        this.topology = topology;
-        this.questions = questions;
+        this.status = context.status();
+        this.topology = context.topology();
+        this.questions = context.questions();
         this.adopting = adopting;
         this.whenForeign = whenForeign;
     }

@@ -1,20 +1,13 @@
 package io.arkeeper.member.server;
 
-import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.Failover;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
-import io.arkeeper.core.ServerRole;
-import io.arkeeper.core.database.DatabaseState;
-import io.arkeeper.core.database.Finding;
-import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.member.activity.Activity;
 import io.arkeeper.member.activity.Holdings;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.common.MemberFailure;
-import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.server.admission.ForeignEnsembles;
 import io.arkeeper.member.server.admission.QuorumSecurity;
 import io.arkeeper.member.server.clients.ReadThreads;
@@ -31,16 +24,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.PurgeTxnLog;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -51,15 +39,9 @@ import org.apache.zookeeper.server.quorum.GuardedLeader;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
 import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
-import org.apache.zookeeper.server.quorum.QuorumPeer.LearnerType;
-import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
-import org.apache.zookeeper.server.quorum.ReadOnlyZooKeeperServer;
-import org.apache.zookeeper.server.quorum.Vote;
-import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
-import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
 import org.apache.zookeeper.server.watch.CompactWatchManager;
 
 /**
@@ -67,60 +49,36 @@ import org.apache.zookeeper.server.watch.CompactWatchManager;
  *
  * <p>It is started by ZooKeeper's own {@code QuorumPeerMain}, so that every setting means what its documentation says;
  * only the peer itself is ours, see {@link GuardedPeer}.
+ *
+ * <p>One thread calls {@link #run()}, once, and only that thread writes {@code peer}. Any thread may call the other
+ * methods at any time. This class has no lock, but the views may wait for one of ZooKeeper's. A peer that is still
+ * starting cannot be shut down, so {@link #shutdown()} sets {@code stopped} first, and the peer checks that itself.
  */
 public final class EmbeddedServer {
 
-    private final Path zooCfg;
-    private final InetSocketAddress clients;
+    private final ServerOptions options;
     private final Optional<InetAddress> bindAddress;
-    private final Metrics metrics;
     private final ForeignEnsembles foreign;
     private final QuorumSecurity security;
     private final Failover failover;
     private final ProcessContext context;
     private final Optional<MemberAdoption> adoption;
-    private final Consumer<NotApplied> applyFailed;
+    private final boolean recordsClients;
     private final Main main = new Main();
     private final Activity activity = new Activity(InstantSource.system(), this::holdings);
     private volatile GuardedPeer peer;
     private volatile boolean stopped;
-    private boolean purges = true;
-    private boolean recordsClients;
     private volatile Optional<IOException> writeFailure = Optional.empty();
 
-    /**
-     * @param zooCfg the configuration file, see {@link io.arkeeper.core.ZooCfg}
-     * @param clients where clients connect
-     * @param bindAddress the one address that the quorum listens on; empty listens on all
-     * @param metrics takes ZooKeeper's metrics
-     * @param foreign recognises members of other ensembles, which neither follow nor vote here
-     * @param security how it connects to the other members
-     * @param failover what it does about a lost leader
-     * @param context of this process, once the server runs
-     * @param adoption present if it takes over an old ensemble, or has done so
-     * @param applyFailed is told if the running server fails to apply a transaction, and must end the process
-     */
-    public EmbeddedServer(
-            Path zooCfg,
-            InetSocketAddress clients,
-            Optional<InetAddress> bindAddress,
-            Metrics metrics,
-            ForeignEnsembles foreign,
-            QuorumSecurity security,
-            Failover failover,
-            ProcessContext context,
-            Optional<MemberAdoption> adoption,
-            Consumer<NotApplied> applyFailed) {
-        this.zooCfg = zooCfg;
-        this.clients = clients;
-        this.bindAddress = bindAddress;
-        this.metrics = metrics;
-        this.foreign = foreign;
-        this.security = security;
-        this.failover = failover;
-        this.context = context;
-        this.adoption = adoption;
-        this.applyFailed = applyFailed;
+    public EmbeddedServer(ServerOptions options) {
+        this.options = options;
+        this.bindAddress = options.bindAddress();
+        this.foreign = options.foreign();
+        this.security = options.security();
+        this.failover = options.failover();
+        this.context = options.context();
+        this.adoption = options.adoption();
+        this.recordsClients = options.hasBackup();
     }
 
     /** Repeats a recent call to a member's election port, because the member has another address now. */
@@ -130,10 +88,7 @@ public final class EmbeddedServer {
 
     /** Closes the plaintext connections with other members, now that TLS is required. */
     public void shutPlaintext() {
-        GuardedPeer running = peer;
-        if (running != null) {
-            running.shutPlaintext();
-        }
+        Optional.ofNullable(peer).ifPresent(GuardedPeer::shutPlaintext);
     }
 
     /**
@@ -142,27 +97,31 @@ public final class EmbeddedServer {
      * @throws MemberFailure where it cannot start: a port is in use, or the database on disk is damaged
      */
     public void run() {
-        context.install();
+        options.context().install();
         Superuser.install();
         CompactWatchManager.install();
         ReadThreads.choose(Runtime.getRuntime().availableProcessors());
-        EmbeddedConfig config = new EmbeddedConfig(clients, metrics);
+        EmbeddedConfig config = new EmbeddedConfig(options.clients(), options.metrics());
         try {
-            config.parse(zooCfg.toString());
+            config.parse(options.zooCfg().toString());
         } catch (ConfigException e) {
             throw new MemberFailure(
                     MemberExit.BAD_CONFIGURATION,
-                    "ZooKeeper refuses %s (%s); correct the chart's values".formatted(zooCfg, rootMessage(e)),
+                    "ZooKeeper refuses %s (%s); correct the chart's values"
+                            .formatted(options.zooCfg(), DamageDiagnosis.rootMessage(e)),
                     e);
         }
         ProviderRegistry.initialize(); // with those of this file, whatever was asked for in this process before
         DigestScheme.install();
         ClientAnswerMemory.limitMultiRead();
         Loop purge = new Loop("purge", config.purgePeriod(), () -> purge(config));
+        DatabaseFiles files = new DatabaseFiles(
+                config.getDataDir().toPath().resolve("version-2"),
+                config.getDataLogDir().toPath().resolve("version-2"));
 
         try {
-            SkippedTransactions.carryOut(files(config));
-            if (purges && config.purgePeriod().isPositive()) {
+            SkippedTransactions.carryOut(files);
+            if (!options.hasBackup() && config.purgePeriod().isPositive()) {
                 purge.start();
             }
             activity.start();
@@ -171,20 +130,16 @@ public final class EmbeddedServer {
             throw new MemberFailure(
                     MemberExit.PORT_IN_USE,
                     "the client port %s cannot be bound (%s); stop the process that uses it or set clientPort"
-                            .formatted(clients, e.getMessage()),
+                            .formatted(options.clients(), e.getMessage()),
                     e);
         } catch (IOException | AdminServerException e) {
             throw new MemberFailure(MemberExit.UNEXPECTED, "the server could not start (%s)".formatted(e), e);
         } catch (NotApplied e) {
             Optional.ofNullable(peer).ifPresent(GuardedPeer::clearDatabase); // the process stays
-            throw notApplied(e);
+            throw DamageDiagnosis.notApplied(e);
         } catch (RuntimeException e) {
-            boolean loading = peer != null && !peer.isAlive();
-            boolean unreadable = e.getCause() instanceof IOException
-                    || (loading
-                            && place(files(config))
-                                    .isPresent()); // ZooKeeper reports some damage as an unexpected error
-            throw unreadable ? unreadable(config, e) : e;
+            Optional<MemberFailure> damage = DamageDiagnosis.unreadable(files, e, peer != null && !peer.isAlive());
+            throw damage.isPresent() ? damage.get() : e;
         } finally {
             purge.close();
             activity.close();
@@ -200,68 +155,6 @@ public final class EmbeddedServer {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static MemberFailure notApplied(NotApplied failed) {
-        ApplyFailure failure = failed.failure();
-        return new MemberFailure(
-                MemberExit.DATABASE_UNREADABLE,
-                ("%s of its log cannot be applied (%s); nothing was changed. If the other members serve, run"
-                                + " 'arkeeper member resync'. If none does, run 'arkeeper recover --skip-transaction %s'")
-                        .formatted(
-                                failure.transactions(),
-                                failure.error(),
-                                Zxid.text(failure.zxids().getFirst())),
-                failed);
-    }
-
-    private static DatabaseFiles files(EmbeddedConfig config) {
-        return new DatabaseFiles(
-                config.getDataDir().toPath().resolve("version-2"),
-                config.getDataLogDir().toPath().resolve("version-2"));
-    }
-
-    private static MemberFailure unreadable(EmbeddedConfig config, RuntimeException damage) {
-        DatabaseFiles files = files(config);
-        return new MemberFailure(
-                MemberExit.DATABASE_UNREADABLE,
-                ("the database cannot be read: %s. Snapshots are in %s, transaction logs in %s, nothing was changed."
-                                + " If the other members serve, run 'arkeeper member resync' to have the leader send a full"
-                                + " copy; 'arkeeper member check' lists all damage")
-                        .formatted(place(files).orElseGet(() -> rootMessage(damage)), files.snapshots(), files.logs()),
-                damage);
-    }
-
-    /** Where the damage is, and how far the data is good; empty where the check finds nothing either. */
-    private static Optional<String> place(DatabaseFiles files) {
-        try {
-            DatabaseState state = files.read();
-            return state.findings().stream()
-                    .filter(finding -> finding.weight() == Finding.Weight.FATAL)
-                    .findFirst()
-                    .or(state::firstDamage)
-                    .map(finding -> "%s at byte %d: %s. It is good up to %s, and its last transaction is %s"
-                            .formatted(
-                                    path(files, finding.file()),
-                                    finding.offset(),
-                                    finding.what(),
-                                    Zxid.text(state.restorable()),
-                                    Zxid.text(state.seen())));
-        } catch (IOException e) {
-            return Optional.empty(); // then ZooKeeper's own message is used
-        }
-    }
-
-    private static Path path(DatabaseFiles files, String name) {
-        return (name.startsWith("log.") ? files.logs() : files.snapshots()).resolve(name);
-    }
-
-    private static String rootMessage(Throwable e) {
-        Throwable root = e;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root.getMessage() == null ? root.toString() : root.getMessage();
     }
 
     /** What clients have asked of it. */
@@ -292,7 +185,7 @@ public final class EmbeddedServer {
         GuardedPeer running = peer;
         if (running != null && running.isAlive()) {
             running.shutdown();
-        } // one that is still starting looks at `stopped` itself: half-made, it cannot be shut down
+        }
     }
 
     /** Whether the peer's thread ended within the time. */
@@ -314,57 +207,24 @@ public final class EmbeddedServer {
     /** What the server does now; empty before its database is loaded. */
     public Optional<ServerView> view() {
         GuardedPeer running = peer;
-        return running == null || !running.isAlive() ? Optional.empty() : Optional.of(view(running));
+        if (running == null || !running.isAlive()) {
+            return Optional.empty();
+        }
+        running.checkApplyThread();
+        return Optional.of(ServerViews.of(running));
     }
 
     /** Empty unless this server serves. */
     public Optional<StoredTree> tree() {
         GuardedPeer running = peer;
         ZooKeeperServer server = running == null ? null : running.getActiveServer();
-        if (!serves(server)) {
+        if (!ServerViews.serves(server)) {
             return Optional.empty();
         }
         return Optional.of(new StoredTree(
                 server.getZKDatabase().getDataTree(),
                 running.getPeerState() == ServerState.LEADING,
-                () -> serves(server) && server.equals(running.getActiveServer())));
-    }
-
-    private static boolean serves(ZooKeeperServer server) {
-        return server != null && server.isRunning() && !(server instanceof ReadOnlyZooKeeperServer);
-    }
-
-    private static ServerView view(GuardedPeer peer) {
-        peer.checkApplyThread();
-        ZooKeeperServer server = peer.getActiveServer();
-        boolean serving = serves(server);
-        return new ServerView(
-                role(peer),
-                leader(peer),
-                serving,
-                epoch(peer),
-                server == null ? OptionalLong.empty() : zxid(server.getLastProcessedZxid()),
-                config(peer.getQuorumVerifier()),
-                server == null || server.getServerCnxnFactory() == null
-                        ? 0
-                        : server.getServerCnxnFactory().getNumAliveConnections(),
-                server == null ? 0 : server.getZKDatabase().getNodeCount(),
-                peer.differsSince());
-    }
-
-    /** FileTxnSnapLog's restore of an empty disk says -1 until the leader has sent everything. */
-    private static OptionalLong zxid(long last) {
-        return last < 0 ? OptionalLong.empty() : OptionalLong.of(last);
-    }
-
-    /** Switches ZooKeeper's own purge off. Call it before {@link #run()}. */
-    public void leavePurgeToCaller() {
-        purges = false;
-    }
-
-    /** Has the log name the clients of changes while this server leads. Call it before {@link #run()}. */
-    public void recordClients() {
-        recordsClients = true;
+                () -> ServerViews.serves(server) && server.equals(running.getActiveServer())));
     }
 
     /** Empty unless this server leads and serves. */
@@ -372,7 +232,7 @@ public final class EmbeddedServer {
         return Optional.ofNullable(peer)
                 .map(running -> running.leader)
                 .filter(GuardedLeader.class::isInstance)
-                .<LeaderTerm>map(leader -> new EmbeddedTerm((GuardedLeader) leader, clients))
+                .<LeaderTerm>map(leader -> new EmbeddedTerm((GuardedLeader) leader, options.clients()))
                 .filter(LeaderTerm::leads);
     }
 
@@ -403,51 +263,7 @@ public final class EmbeddedServer {
         if (leader == null || !view().filter(ServerView::serving).isPresent()) {
             return Optional.empty();
         }
-        QuorumVerifier committed = running.getQuorumVerifier();
-        QuorumVerifier lastSeen = running.getLastSeenQuorumVerifier();
-        return Optional.of(new LeaderView(
-                config(committed),
-                lastSeen != null && lastSeen.getVersion() > committed.getVersion(),
-                epoch(running),
-                asked.stream()
-                        .filter(id -> id.value() != running.getMyId() && leader.isQuorumSynced(only(id)))
-                        .collect(Collectors.toSet())));
-    }
-
-    /** A configuration with one voter. The leader tells which configurations are synced, not which members. */
-    private static QuorumVerifier only(MemberId id) {
-        InetSocketAddress nowhere = InetSocketAddress.createUnresolved("nowhere.invalid", 1);
-        return new QuorumMaj(Map.of(
-                (long) id.value(), new QuorumServer(id.value(), nowhere, nowhere, nowhere, LearnerType.PARTICIPANT)));
-    }
-
-    private static ServerRole role(QuorumPeer peer) {
-        return switch (peer.getPeerState()) {
-            case LEADING -> ServerRole.LEADER;
-            case FOLLOWING -> ServerRole.FOLLOWER;
-            case OBSERVING -> ServerRole.OBSERVER;
-            case LOOKING -> ServerRole.LOOKING;
-        };
-    }
-
-    private static Optional<MemberId> leader(QuorumPeer peer) {
-        Vote vote = peer.getCurrentVote();
-        return peer.getPeerState() == ServerState.LOOKING || vote == null || vote.getId() < 1
-                ? Optional.empty()
-                : Optional.of(new MemberId(Math.toIntExact(vote.getId())));
-    }
-
-    private static OptionalLong epoch(QuorumPeer peer) {
-        try {
-            long epoch = peer.getCurrentEpoch();
-            return epoch < 0 ? OptionalLong.empty() : OptionalLong.of(epoch);
-        } catch (IOException e) {
-            return OptionalLong.empty(); // not written yet
-        }
-    }
-
-    private static EnsembleConfig config(QuorumVerifier verifier) {
-        return EnsembleConfig.parse(verifier.getVersion(), verifier.toString());
+        return Optional.of(ServerViews.ofLeader(running, leader, asked));
     }
 
     private final class Failures implements ServerFailures {
@@ -463,7 +279,7 @@ public final class EmbeddedServer {
         @Override
         public void applyFailed(NotApplied failure) {
             if (peer.getState() != Thread.State.NEW && writeFailure.isEmpty()) {
-                applyFailed.accept(failure);
+                options.applyFailed().accept(failure);
             }
         }
     }

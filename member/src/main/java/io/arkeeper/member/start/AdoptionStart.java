@@ -17,6 +17,7 @@ import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.StopRequest;
 import java.nio.file.Files;
@@ -40,18 +41,12 @@ public final class AdoptionStart {
     private final RandomGenerator random;
     private volatile Optional<MemberAdoption> adoption = Optional.empty();
 
-    public AdoptionStart(
-            MemberSettings settings,
-            CurrentStatus status,
-            StopRequest stop,
-            Supplier<Topology> topology,
-            PeerQuestions questions,
-            RandomGenerator random) {
-        this.settings = settings;
-        this.status = status;
-        this.stop = stop;
-        this.topology = topology;
-        this.questions = questions;
+    public AdoptionStart(MemberContext context, RandomGenerator random) {
+        this.settings = context.settings();
+        this.status = context.status();
+        this.stop = context.stop();
+        this.topology = context.topology();
+        this.questions = context.questions();
         this.random = random;
     }
 

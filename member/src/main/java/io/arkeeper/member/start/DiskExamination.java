@@ -13,6 +13,7 @@ import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.repair.OrderExecution;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.StopRequest;
 import java.io.IOException;
@@ -40,18 +41,12 @@ public final class DiskExamination {
     private final OrderExecution execution;
     private final RandomGenerator random;
 
-    public DiskExamination(
-            MemberSettings settings,
-            MemberDisk disk,
-            CurrentStatus status,
-            StopRequest stop,
-            OrderExecution execution,
-            RandomGenerator random) {
-        this.settings = settings;
+    public DiskExamination(MemberContext context, MemberDisk disk, RandomGenerator random) {
+        this.settings = context.settings();
         this.disk = disk;
-        this.status = status;
-        this.stop = stop;
-        this.execution = execution;
+        this.status = context.status();
+        this.stop = context.stop();
+        this.execution = new OrderExecution(context, disk);
         this.random = random;
     }
 

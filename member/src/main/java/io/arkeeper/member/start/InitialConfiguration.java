@@ -25,6 +25,7 @@ import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.StopRequest;
 import java.time.Duration;
@@ -57,19 +58,13 @@ public final class InitialConfiguration {
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
 
-    public InitialConfiguration(
-            MemberIdentity self,
-            MemberDisk disk,
-            CurrentStatus status,
-            StopRequest stop,
-            Supplier<Topology> topology,
-            PeerQuestions questions) {
-        this.self = self;
+    public InitialConfiguration(MemberContext context, MemberDisk disk) {
+        this.self = context.self();
         this.disk = disk;
-        this.status = status;
-        this.stop = stop;
-        this.topology = topology;
-        this.questions = questions;
+        this.status = context.status();
+        this.stop = context.stop();
+        this.topology = context.topology();
+        this.questions = context.questions();
     }
 
     private boolean mayRestart(DiskFinding found) {

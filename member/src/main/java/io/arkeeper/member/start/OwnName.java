@@ -1,12 +1,15 @@
 package io.arkeeper.member.start;
 
 import io.arkeeper.core.Verdict;
+import io.arkeeper.member.status.MemberContext;
+import io.arkeeper.member.status.MemberState;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Whether the member's own name resolves to the address it listens on.
+ * Waits until the member's own name resolves to the address it listens on.
  *
  * <p>Only the own name is waited for. Waiting for peers' names would let one pod that cannot be scheduled block the
  * restart of all others; starting before the own name resolves leaves a leader that cannot commit (ZOOKEEPER-4708).
@@ -15,15 +18,25 @@ import java.util.Optional;
  */
 public final class OwnName {
 
-    private final String host;
-    private final Optional<String> bindAddress;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    public OwnName(String host, Optional<String> bindAddress) {
-        this.host = host;
-        this.bindAddress = bindAddress;
+    private OwnName() {}
+
+    /** Returns true once the name resolves, and false if the member is stopped before. */
+    public static boolean await(MemberContext context) {
+        String host = context.settings().topology().host(context.self().id());
+        while (!context.stop().isGiven()) {
+            Verdict verdict = resolves(host, context.settings().bindAddress());
+            if (verdict.yes()) {
+                return true;
+            }
+            context.status().enter(MemberState.WAITING_FOR_NAME, verdict.reason());
+            context.stop().pause(POLL_INTERVAL);
+        }
+        return false;
     }
 
-    public Verdict resolves() {
+    private static Verdict resolves(String host, Optional<String> bindAddress) {
         try {
             InetAddress found = InetAddress.getByName(host);
             String address = found.getHostAddress();

@@ -3,7 +3,6 @@ package io.arkeeper.member.status;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.Obstacle;
 import io.arkeeper.core.Verdict;
-import io.arkeeper.member.server.ServerView;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -67,9 +66,7 @@ public final class Health {
 
     /** Why a member of this status does not serve clients now; empty if it does. */
     public Optional<Obstacle> obstacle(MemberStatus now) {
-        boolean isServing = now.state() == MemberState.RUNNING
-                && now.server().filter(ServerView::serving).isPresent();
-        if (!isServing) {
+        if (now.state() != MemberState.RUNNING || !now.serves()) {
             return Optional.of(new Obstacle(now.cause(), now.reason()));
         }
         return age(now).compareTo(FRESH) > 0

@@ -47,6 +47,11 @@ public record MemberStatus(
             false,
             Optional.empty());
 
+    /** Whether the server served clients as part of a quorum when it was last checked. */
+    public boolean serves() {
+        return server.filter(ServerView::serving).isPresent();
+    }
+
     public MemberStatus in(MemberState next, String why) {
         return in(next, new Obstacle(next.cause(), why));
     }

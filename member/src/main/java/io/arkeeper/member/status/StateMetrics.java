@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** What {@code arkeeper status} shows of a member. */
@@ -16,10 +15,22 @@ public final class StateMetrics {
 
     private StateMetrics() {}
 
-    /** @param lag transactions behind the leader; empty where that is not known */
-    public static void register(
-            Metrics metrics, BooleanSupplier ready, Supplier<Optional<ServerView>> server, Supplier<OptionalLong> lag) {
-        metrics.gauge("arkeeper_ready", "1 while it serves clients, otherwise 0", () -> ready.getAsBoolean() ? 1 : 0);
+    /** @param serverNow asks the server itself, whose last transaction is newer than that in the status */
+    public static void register(Metrics metrics, MemberContext context, Supplier<Optional<ServerView>> serverNow) {
+        Health health = new Health(context.status()::get, System::nanoTime);
+        Supplier<Optional<ServerView>> server = () -> context.status().get().server();
+        LeaderLag lag = new LeaderLag(
+                server,
+                id -> context.questions().reports(List.of(id)).values().stream()
+                        .flatMapToLong(report -> report.zxid().stream())
+                        .findAny(),
+                () -> serverNow.get().map(ServerView::zxid).orElse(OptionalLong.empty()),
+                Thread::startVirtualThread,
+                System::nanoTime);
+        metrics.gauge(
+                "arkeeper_ready",
+                "1 while it serves clients, otherwise 0",
+                () -> health.ready().yes() ? 1 : 0);
         metrics.gauge(
                 "arkeeper_role",
                 "1, with the role that it has now",

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
@@ -60,7 +61,7 @@ final class DataPortIT {
     }
 
     private static StoredTree tree() {
-        return member.member().tree().orElseThrow();
+        return member.member().server().flatMap(EmbeddedServer::tree).orElseThrow();
     }
 
     private static boolean exists(String path) {

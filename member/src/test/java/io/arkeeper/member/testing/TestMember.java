@@ -25,6 +25,7 @@ import io.arkeeper.member.log.LogFormat;
 import io.arkeeper.member.log.LogLevel;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.metrics.Metrics;
+import io.arkeeper.member.running.MemberParts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -72,7 +73,7 @@ public final class TestMember implements AutoCloseable {
                 events,
                 new PodStatusClient(ApiServer.of(Map.of()), settings.identity().namespace(), InstantSource.system()),
                 new SecureRandom());
-        this.http = new MemberHttp(member, metrics, () -> {}, Instant.EPOCH);
+        this.http = new MemberHttp(member.parts(), () -> {}, Instant.EPOCH);
     }
 
     /** Settings of the pod {@code zk-ORDINAL} with its disk below {@code root}. */
@@ -257,8 +258,8 @@ public final class TestMember implements AutoCloseable {
         }
     }
 
-    public Member member() {
-        return member;
+    public MemberParts member() {
+        return member.parts();
     }
 
     /** Fails where it has ended by now, with the reason. */

@@ -1,0 +1,260 @@
+package io.arkeeper.member.running;
+
+import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.core.membership.MembershipStep.Change;
+import io.arkeeper.core.membership.Scale;
+import io.arkeeper.member.backup.Archiver;
+import io.arkeeper.member.chroot.ChrootLoop;
+import io.arkeeper.member.common.MemberFailure;
+import io.arkeeper.member.config.BindAddresses;
+import io.arkeeper.member.config.ChrootsFile;
+import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.disk.DiskFailures;
+import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.membership.LeaderLoop;
+import io.arkeeper.member.membership.PodReadiness;
+import io.arkeeper.member.membership.UnreachableMembers;
+import io.arkeeper.member.membership.WantedReplicas;
+import io.arkeeper.member.server.EmbeddedServer;
+import io.arkeeper.member.server.ServerOptions;
+import io.arkeeper.member.server.admin.IdentityNode;
+import io.arkeeper.member.server.admin.PathMaker;
+import io.arkeeper.member.server.admin.Reconfigurer;
+import io.arkeeper.member.server.admission.QuorumSecurity;
+import io.arkeeper.member.server.process.ProcessContext;
+import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
+import io.arkeeper.member.status.MemberState;
+import io.arkeeper.member.status.StopRequest;
+import io.arkeeper.member.tls.MemberTls;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The server and everything that runs beside it. The constructor starts nothing.
+ *
+ * <p>The member's main thread calls {@link #run()}, once. Any thread may call the other methods at any time, also
+ * before or during the start and more than once. The parts end in the reverse order of their start, with one exception:
+ * the server stops before the backup, which then archives the server's last transactions.
+ *
+ * <p>The loops that act on the server end with {@link #run()}. The backup and the probes of other members end only with
+ * {@link #close()}.
+ */
+public final class RunningMember implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
+
+    private static final Duration REHEARSAL_DELAY = Duration.ofSeconds(3); // after the member has begun to serve
+
+    private final MemberParts parts;
+    private final CurrentStatus status;
+    private final StopRequest stop;
+    private final EmbeddedServer server;
+    private final ServerWatch serverWatch;
+    private final DiskWatch diskWatch;
+    private final LeaderLoop membership;
+    private final ChrootLoop chroots;
+    private final UnreachableMembers unreachable;
+    private final Optional<MemberBackup> backup;
+    private final SeatRelease seatRelease;
+    private final AtomicBoolean leaving = new AtomicBoolean();
+    private volatile Optional<MemberFailure> fullVolume = Optional.empty(); // only the thread of diskWatch writes it
+    private volatile Optional<MemberFailure> foreign = Optional.empty(); // only a thread of serverWatch writes it
+
+    /**
+     * @param scales asks Kubernetes how many pods a StatefulSet wants
+     * @param events is told of each change of the membership that this member made
+     * @param pods takes unreachable members out of the Services, with {@code rbac.markUnreachable}
+     */
+    public RunningMember(
+            MemberParts parts,
+            MemberDisk disk,
+            Function<String, Scale> scales,
+            Consumer<Change> events,
+            PodReadiness pods) {
+        MemberContext context = parts.context();
+        MemberSettings settings = context.settings();
+        MemberIdentity self = context.self();
+        InetSocketAddress clients = new BindAddresses(settings).clients();
+        this.parts = parts;
+        status = context.status();
+        stop = context.stop();
+        server = new EmbeddedServer(serverOptions(parts, disk));
+        EnsembleIdRecorder recorder = new EnsembleIdRecorder(
+                self,
+                disk.entry(),
+                disk.survey().hasDatabase(),
+                status,
+                id -> context.questions().ask(Set.of(id)).get(id),
+                new LeaderIdentity(
+                        self.id(),
+                        server::view,
+                        context::reports,
+                        new IdentityNode(clients, self, parts.random())::agree)::find);
+        serverWatch = new ServerWatch(context, server, recorder, parts.adoption()::activity, this::endAsForeign);
+        diskWatch = new DiskWatch(disk.space()::ofEach, status, this::endForSpace);
+        membership = new LeaderLoop(
+                self.id(),
+                server,
+                new Reconfigurer(clients),
+                context.topology(),
+                new WantedReplicas(scales, self),
+                () -> status.get().ensemble(),
+                context.questions()::reports,
+                events,
+                InstantSource.system());
+        chroots = new ChrootLoop(server::leads, new ChrootsFile(settings.config())::read, new PathMaker(clients));
+        unreachable = new UnreachableMembers(context, pods);
+        backup = settings.backup().target().map(_ -> new MemberBackup(context, disk, server, parts.metrics()));
+        seatRelease = new SeatRelease(
+                self, context.topology(), scales, status, stop, settings.grace().toLeave());
+    }
+
+    private static ServerOptions serverOptions(MemberParts parts, MemberDisk disk) {
+        MemberSettings settings = parts.settings();
+        BindAddresses ports = new BindAddresses(settings);
+        return new ServerOptions(
+                disk.paths().zooCfg(),
+                ports.clients(),
+                ports.address(),
+                parts.metrics(),
+                new ForeignEnsembleLookup(parts.context()),
+                parts.tls().map(Function.<QuorumSecurity>identity()).orElse(QuorumSecurity.PLAINTEXT),
+                settings.options().failover(),
+                new ProcessContext(
+                        parts.tls().map(MemberTls::store),
+                        parts.auth().logins(),
+                        parts.superusers(),
+                        settings.zooCfg().limits(),
+                        parts.fence()),
+                parts.adoption().current(),
+                settings.backup().target().isPresent(),
+                parts.applyFailures()::whileRunning);
+    }
+
+    /**
+     * Returns once the member is stopped.
+     *
+     * @throws MemberFailure if the server cannot start, or ends for another reason
+     */
+    public void run() {
+        if (stop.isGiven()) {
+            return;
+        }
+        try (serverWatch;
+                diskWatch;
+                membership;
+                chroots) {
+            serverWatch.start();
+            diskWatch.start();
+            membership.start();
+            chroots.start();
+            unreachable.start();
+            backup.ifPresent(MemberBackup::start);
+            Thread.ofPlatform().daemon().name("rehearse-stop").start(this::rehearseStop);
+            server.run();
+        }
+        if (!stop.isGiven()) {
+            throw failure()
+                    .orElseGet(() -> new MemberFailure(
+                            MemberExit.UNEXPECTED,
+                            "the server ended unexpectedly; see the lines above for the reason"));
+        }
+    }
+
+    private void rehearseStop() {
+        try {
+            while (!stop.isGiven() && !status.get().serves()) {
+                status.await(now -> now.serves() || now.state() == MemberState.STOPPING, REHEARSAL_DELAY);
+            }
+            stop.pause(REHEARSAL_DELAY);
+            if (!stop.isGiven()) {
+                seatRelease.rehearse();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void endAsForeign(String why) {
+        if (foreign.isEmpty() && !stop.isGiven()) {
+            foreign = Optional.of(new MemberFailure(
+                    MemberExit.FOREIGN_DISK, "restarts, to wait before it takes part in an election: " + why));
+            server.shutdown();
+        }
+    }
+
+    private void endForSpace(DiskSpace space) {
+        if (fullVolume.isEmpty() && !stop.isGiven()) {
+            fullVolume = Optional.of(new MemberFailure(
+                    MemberExit.DISK_FULL,
+                    "%s; stops before a write fails, and starts again once there is enough space"
+                            .formatted(space.alarm())));
+            server.shutdown();
+        }
+    }
+
+    /** Why the server cannot continue, if the volume is the reason: it is full, fails, or is of another ensemble. */
+    public Optional<MemberFailure> failure() {
+        Path volume = parts.settings().data();
+        return fullVolume
+                .or(() -> server.writeFailure().map(failure -> DiskFailures.of(volume, failure)))
+                .or(() -> foreign);
+    }
+
+    /**
+     * The first step of a stop, while the server still serves. A member that does not come back waits here until the
+     * leader has removed it; only the first call waits.
+     */
+    public void leave() {
+        if (status.get().serves()) {
+            parts.applyFailures().forget();
+        }
+        if (leaving.compareAndSet(false, true) && parts.adoption().activity().isEmpty()) {
+            seatRelease.leave(server::view);
+        }
+    }
+
+    /** Ends {@link #run()}. The {@link StopRequest} must be given before, or that end counts as a failure. */
+    @Override
+    public void close() {
+        server.shutdown();
+        Duration within = parts.settings().grace().toStop();
+        try {
+            if (!server.awaitEnd(within.toMillis())) {
+                LOG.warn("the server did not stop within {}s", within.toSeconds());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        backup.ifPresent(MemberBackup::close);
+        unreachable.close();
+    }
+
+    public EmbeddedServer server() {
+        return server;
+    }
+
+    public LeaderLoop membership() {
+        return membership;
+    }
+
+    public UnreachableMembers unreachable() {
+        return unreachable;
+    }
+
+    Optional<Archiver> archiver() {
+        return backup.map(MemberBackup::archiver);
+    }
+}

@@ -1,0 +1,43 @@
+package io.arkeeper.member.server;
+
+import io.arkeeper.core.Failover;
+import io.arkeeper.member.adopt.MemberAdoption;
+import io.arkeeper.member.metrics.Metrics;
+import io.arkeeper.member.server.admission.ForeignEnsembles;
+import io.arkeeper.member.server.admission.QuorumSecurity;
+import io.arkeeper.member.server.files.NotApplied;
+import io.arkeeper.member.server.process.ProcessContext;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Everything that an {@link EmbeddedServer} is started with.
+ *
+ * @param zooCfg the configuration file, see {@link io.arkeeper.core.ZooCfg}
+ * @param clients where clients connect
+ * @param bindAddress the one address that the quorum listens on; empty listens on all
+ * @param metrics takes ZooKeeper's metrics
+ * @param foreign recognises members of other ensembles, which neither follow nor vote here
+ * @param security how the server connects to the other members
+ * @param failover what the server does about a lost leader
+ * @param context of this process, once the server runs
+ * @param adoption present if the member takes over an old ensemble, or has done so
+ * @param hasBackup whether a backup reads the transaction log. The server then purges nothing, because only the backup
+ *     knows what is archived, and as leader it names the client of each change in the log
+ * @param applyFailed is told if the running server fails to apply a transaction, and must end the process
+ */
+public record ServerOptions(
+        Path zooCfg,
+        InetSocketAddress clients,
+        Optional<InetAddress> bindAddress,
+        Metrics metrics,
+        ForeignEnsembles foreign,
+        QuorumSecurity security,
+        Failover failover,
+        ProcessContext context,
+        Optional<MemberAdoption> adoption,
+        boolean hasBackup,
+        Consumer<NotApplied> applyFailed) {}

@@ -4,7 +4,6 @@ import io.arkeeper.core.InvalidSettings;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.common.Versions;
-import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.SettingsReader;
 import io.arkeeper.member.http.HttpLimits;
@@ -20,7 +19,6 @@ import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.names.AddressResolver;
 import io.arkeeper.member.repair.DatabaseCheck;
-import io.arkeeper.member.running.RunningMember;
 import io.arkeeper.member.server.files.NotApplied;
 import io.arkeeper.member.server.process.ManagedBeans;
 import java.security.SecureRandom;
@@ -35,14 +33,18 @@ import org.apache.zookeeper.util.ServiceUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Entry point of the pod: one member, PID 1. */
+/**
+ * Entry point of the pod: one member, PID 1.
+ *
+ * <p>Every end of the running member but a halt passes the shutdown hook, which stops the member and exits with {@code
+ * code}. The main thread, HTTP threads and ZooKeeper's threads may set that code.
+ */
 public final class Main {
 
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
 
-    private static final String AUTHORITIES = "javax.net.ssl.trustStore"; // the default, which nothing here uses
-    private static final String LARGEST_REQUEST =
-            "jute.maxbuffer"; // read once, when the first of its classes is loaded
+    private static final String TRUST_STORE = "javax.net.ssl.trustStore";
+    private static final String JUTE_MAX_BUFFER = "jute.maxbuffer";
 
     private final AtomicReference<MemberExit> code = new AtomicReference<>(MemberExit.OK);
 
@@ -56,8 +58,8 @@ public final class Main {
         AddressResolver.takeOverTheHostsFile();
         Security.setProperty("networkaddress.cache.ttl", "0"); // AddressResolver has the cache
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
-        System.getProperties()
-                .putIfAbsent(AUTHORITIES, "NONE"); // those of the Internet: reading them takes a tenth of a second
+        // Nothing here uses Java's default CAs, and reading them takes a tenth of a second.
+        System.getProperties().putIfAbsent(TRUST_STORE, "NONE");
         System.setProperty("io.netty.noUnsafe", "true"); // otherwise each start warns that Java will remove it
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true"); // read once, at the first handshake
         HttpLimits.install();
@@ -80,9 +82,10 @@ public final class Main {
             Logging.configure(LogLevel.INFO, LogFormat.TEXT);
             MemberSettings settings = new SettingsReader(System.getenv()).read();
             Logging.configure(settings.options().logLevel(), settings.options().logFormat());
-            if (System.getProperty(LARGEST_REQUEST) == null) { // otherwise it is set for this JVM
+            // ZooKeeper reads this property once, when it loads its classes. An option of the JVM takes precedence.
+            if (System.getProperty(JUTE_MAX_BUFFER) == null) {
                 System.setProperty(
-                        LARGEST_REQUEST,
+                        JUTE_MAX_BUFFER,
                         Integer.toString(settings.zooCfg().limits().requestBytes()));
             }
             LOG.info("Arkeeper {} with ZooKeeper {}", Versions.arkeeper(), Versions.zooKeeper());
@@ -116,7 +119,8 @@ public final class Main {
         try (MemberHttp http = new MemberHttp(
                 member.parts(), () -> exitCleanly(settings.grace().whole()), startedAt)) {
             http.start();
-            member.locatePeers(new ServiceReader(api, namespace, settings.topology().peersService()));
+            member.locatePeers(
+                    new ServiceReader(api, namespace, settings.topology().peersService()));
             ServiceUtils.setSystemExitProcedure(zooKeeperCode -> zooKeeperExits(member, zooKeeperCode));
             Runtime.getRuntime().addShutdownHook(stopper);
             runOrStay(member);
@@ -137,11 +141,11 @@ public final class Main {
     }
 
     /** The kubelet ends a process that takes too long only if it told the process to stop. */
-    private void exitCleanly(Duration longest) {
+    private void exitCleanly(Duration timeout) {
         code.set(MemberExit.OK);
         Thread.ofPlatform().daemon().name("exit-in-time").start(() -> {
-            LockSupport.parkNanos(longest.toNanos());
-            LOG.error("did not stop within {}s; exiting now", longest.toSeconds());
+            LockSupport.parkNanos(timeout.toNanos());
+            LOG.error("did not stop within {}s; exiting now", timeout.toSeconds());
             Runtime.getRuntime().halt(code.get().number());
         });
         exitInBackground();

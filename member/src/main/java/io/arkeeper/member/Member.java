@@ -1,8 +1,5 @@
 package io.arkeeper.member;
 
-import io.arkeeper.member.config.BindAddresses;
-import java.net.InetAddress;
-import java.util.function.Supplier;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
@@ -15,6 +12,7 @@ import io.arkeeper.core.membership.Scale;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.auth.MemberAuth;
 import io.arkeeper.member.common.MemberFailure;
+import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.WantedTopology;
 import io.arkeeper.member.disk.FenceFile;
@@ -48,11 +46,13 @@ import io.arkeeper.member.status.StateMetrics;
 import io.arkeeper.member.status.StopRequest;
 import io.arkeeper.member.superuser.SuperuserSessions;
 import io.arkeeper.member.tls.MemberTls;
+import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 /** Which package may see what. */
 final class ArchitectureTest {
 
-    private static final String MEMBER_ITSELF = "io.arkeeper.member";
-
     /** With our classes in ZooKeeper's packages, and without ZooKeeper's own, which come from jars. */
     private static final JavaClasses MEMBER = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -82,9 +80,7 @@ final class ArchitectureTest {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
             String name = type.getPackageName();
-            return name.equals(MEMBER_ITSELF) || name.startsWith("io.arkeeper.core")
-                    ? SliceIdentifier.ignore()
-                    : SliceIdentifier.of(name);
+            return name.startsWith("io.arkeeper.core") ? SliceIdentifier.ignore() : SliceIdentifier.of(name);
         }
 
         @Override

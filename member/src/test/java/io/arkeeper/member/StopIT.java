@@ -1,6 +1,7 @@
 package io.arkeeper.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.membership.GracePeriod;
 import io.arkeeper.member.testing.Electing;
@@ -10,10 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that is told to stop while no leader can be elected: real members in this process. */
+/** A member that is told to stop, also while no leader can be elected: real members in this process. */
 final class StopIT {
 
     private static final GracePeriod GRACE = new GracePeriod(Duration.ofSeconds(30));
@@ -38,6 +42,25 @@ final class StopIT {
                             + " zk-2"
                             + " comes back")
                     .noneMatch(line -> line.contains("did not stop"));
+        }
+    }
+
+    @Test
+    void aStopEndsEveryLoopBesideTheServer_andMayBeRepeated() throws IOException {
+        Set<Thread> ofOtherTests = Thread.getAllStackTraces().keySet();
+        Callable<List<String>> loops = () -> Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !ofOtherTests.contains(thread))
+                .map(Thread::getName)
+                .filter(name -> name.matches("(server|disk)-watch|election-outlook|backup-log"))
+                .toList();
+        Path folder = Files.createDirectories(root.resolve("backup"));
+        try (TestMember member = TestMember.start(TestMember.withBackup(TestMember.settings(root, 0, 1), folder))) {
+            member.awaitReady(GRACE.whole());
+            await().until(loops, names -> names.size() == 4);
+
+            member.close();
+
+            await().until(loops, List::isEmpty);
         }
     }
 

@@ -13,9 +13,9 @@ import java.util.OptionalLong;
  */
 final class TransferRate {
 
-    private static final long LATELY = Duration.ofSeconds(10).toNanos();
-    private static final long APART = Duration.ofMillis(200).toNanos();
-    private static final long ENOUGH = Duration.ofMillis(500).toNanos(); // a shorter time gives random speeds
+    private static final long WINDOW = Duration.ofSeconds(10).toNanos();
+    private static final long SAMPLE_INTERVAL = Duration.ofMillis(200).toNanos();
+    private static final long MIN_SPAN = Duration.ofMillis(500).toNanos(); // a shorter time gives random speeds
 
     private final Deque<Sample> samples = new ArrayDeque<>();
 
@@ -23,17 +23,17 @@ final class TransferRate {
 
     /** @param sent bytes sent since the start */
     void at(long nanos, long sent) {
-        if (samples.isEmpty() || nanos - samples.getLast().nanos() >= APART) {
+        if (samples.isEmpty() || nanos - samples.getLast().nanos() >= SAMPLE_INTERVAL) {
             samples.addLast(new Sample(nanos, sent));
         }
-        while (samples.size() > 2 && nanos - samples.getFirst().nanos() > LATELY) {
+        while (samples.size() > 2 && nanos - samples.getFirst().nanos() > WINDOW) {
             samples.removeFirst();
         }
     }
 
     /** Absent until there are enough samples. */
     OptionalLong bytesPerSecond(long nanos, long sent) {
-        if (samples.isEmpty() || nanos - samples.getFirst().nanos() < ENOUGH) {
+        if (samples.isEmpty() || nanos - samples.getFirst().nanos() < MIN_SPAN) {
             return OptionalLong.empty();
         }
         long bytes = Math.max(0, sent - samples.getFirst().bytes());

@@ -16,8 +16,9 @@ public record BackupSchedule(Duration snapshotEvery, Duration verifyEvery) {
     private static final long SHORT_LOG = 1L << 30;
 
     /**
-     * A snapshot makes the backup independent of all files before it, so one also follows a failed verification. One
-     * from the future has no known age.
+     * A snapshot is due when the newest one is too old, or when the log after it is long. It is also due after a failed
+     * verification, because a new snapshot needs none of the damaged files, and when the newest snapshot is dated in
+     * the future, because its age is then unknown.
      *
      * @param logBytes archived since the newest snapshot
      * @param last see {@link Verification#last}

@@ -315,7 +315,7 @@ final class ArchivingIT {
         leader.pass(Duration.ofDays(30));
         newTerm(new EnsembleId("b".repeat(16)));
         assertThatThrownBy(shipper::ship).hasMessageContaining("holds the backup of ensemble " + OWN);
-        backup.duty.upkeep().run();
+        backup.duty.snapshots().run();
         backup.duty.pruning().run();
         assertThat(files("")).isEqualTo(before);
     }

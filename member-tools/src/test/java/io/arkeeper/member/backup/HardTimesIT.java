@@ -170,7 +170,7 @@ final class HardTimesIT {
         assertThat(restored(catalog(), new Moment.AtZxid(during.zxid()))).isEqualTo(during.zxid());
 
         passDays(1);
-        assertThat(backup.duty.upkeep().snapshotAt().orElseThrow())
+        assertThat(backup.duty.snapshots().snapshotAt().orElseThrow())
                 .isBetween(leader.instant().minus(MINUTE), leader.instant());
     }
 
@@ -217,8 +217,8 @@ final class HardTimesIT {
         assertRestored(before);
         assertRestored(after);
         assertRefused(catalog(), during, "does not determine a transaction", Zxid.text(during.zxid()));
-        assertThat(backup.duty.upkeep().snapshotAt().orElseThrow()).isBefore(leader.instant());
-        assertThat(backup.duty.upkeep().verifiedAt()).isEmpty();
+        assertThat(backup.duty.snapshots().snapshotAt().orElseThrow()).isBefore(leader.instant());
+        assertThat(backup.duty.snapshots().verifiedAt()).isEmpty();
         assertThat(backup.observations.incidents()).singleElement().asString().contains("from the future");
     }
 
@@ -276,7 +276,7 @@ final class HardTimesIT {
     }
 
     @Test
-    void aRunningLeaderNoticesANewKey_withoutWaitingForItsUpkeep() throws Exception {
+    void aRunningLeaderNoticesANewKey_withoutWaitingForTheSnapshotScheduler() throws Exception {
         leader.jump(Duration.between(leader.instant(), Instant.now()));
         BackupSettings settings = BackupSettings.read(Map.of(
                 "ARKEEPER_BACKUP_TARGET",
@@ -300,7 +300,7 @@ final class HardTimesIT {
         store.refusesDeletions = true;
         for (int turn = 0; turn < 5; turn++) {
             leader.pass(Duration.ofDays(turn == 0 ? 2 : 0));
-            backup.duty.upkeep().run();
+            backup.duty.snapshots().run();
             assertThatThrownBy(backup.duty.pruning()::run).hasMessage("deletions are denied");
         }
         assertThat(store.znodesRead).hasValue(1);
@@ -339,7 +339,7 @@ final class HardTimesIT {
 
         leader.pass(Duration.ofDays(30));
         backup.duty.pruning().run();
-        backup.duty.upkeep().run();
+        backup.duty.snapshots().run();
 
         assertThatThrownBy(backup::work)
                 .hasMessageContaining("has taken the target over")

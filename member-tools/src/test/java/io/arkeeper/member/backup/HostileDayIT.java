@@ -195,7 +195,7 @@ final class HostileDayIT {
     private void work() throws Exception {
         current().look();
         unlessRefused(current().duty::ship);
-        unlessRefused(current().duty.upkeep()::run);
+        unlessRefused(current().duty.snapshots()::run);
         unlessRefused(current().duty.pruning()::run);
         Optional<TimelineFiles> timeline = current().duty.shipper().timeline();
         for (TestBackup follower : members) {

@@ -34,7 +34,7 @@ final class TestBackup {
         LogShipper shipper = new LogShipper(leader, ensemble, archive, leader.log(), leader);
         duty = new Duty(
                 shipper,
-                new Upkeep(shipper, archive, settings, snapshotWanted, leader, observations),
+                new SnapshotScheduler(shipper, archive, settings, snapshotWanted, leader, observations),
                 new Pruning(
                         shipper,
                         archive,
@@ -52,7 +52,7 @@ final class TestBackup {
     void work() throws IOException, InterruptedException {
         look();
         duty.ship();
-        duty.upkeep().run();
+        duty.snapshots().run();
         duty.pruning().run();
     }
 

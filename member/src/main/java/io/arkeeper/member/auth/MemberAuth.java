@@ -16,25 +16,31 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How clients and members authenticate to a running member: reloads users and keys. */
+/**
+ * How clients and members authenticate to a running member: reloads users and keys.
+ *
+ * <p>Any thread may ask it. Only the thread {@code users} reloads, and only the thread {@code kdc} writes {@code
+ * kdcProblem}.
+ */
 public final class MemberAuth implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberAuth.class);
 
     private static final String KRB5_CONF = "java.security.krb5.conf";
-    private static final Duration LOOK = Duration.ofSeconds(1); // kubelet itself takes up to a minute
-    private static final Duration ASK = Duration.ofMinutes(5);
+    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1); // the kubelet takes up to a minute
+    private static final Duration KDC_CHECK_INTERVAL = Duration.ofMinutes(5);
 
     private final AuthSettings settings;
     private final Logins logins;
-    private final Loop looking = new Loop("users", LOOK, this::look);
+    private final Loop reloading = new Loop("users", RELOAD_INTERVAL, this::look);
     private final Optional<Loop> asking;
     private volatile Optional<String> kdcProblem = Optional.empty();
 
     private MemberAuth(AuthSettings settings, Logins logins) {
         this.settings = settings;
         this.logins = logins;
-        this.asking = settings.kerberos().map(KdcCheck::new).map(kdc -> new Loop("kdc", ASK, () -> ask(kdc)));
+        this.asking =
+                settings.kerberos().map(KdcCheck::new).map(kdc -> new Loop("kdc", KDC_CHECK_INTERVAL, () -> ask(kdc)));
     }
 
     /**
@@ -77,13 +83,13 @@ public final class MemberAuth implements AutoCloseable {
 
     public void start() {
         if (!logins.equals(Logins.NONE)) {
-            looking.start();
+            reloading.start();
         }
         asking.ifPresent(Loop::start);
     }
 
     private void look() {
-        fresh().forEach(Reloadable::look);
+        reloadables().forEach(Reloadable::look);
     }
 
     private void ask(KdcCheck kdc) {
@@ -96,7 +102,7 @@ public final class MemberAuth implements AutoCloseable {
         }
     }
 
-    private Collection<Reloadable<?>> fresh() {
+    private Collection<Reloadable<?>> reloadables() {
         return Stream.<Optional<? extends Reloadable<?>>>of(
                         logins.users(), logins.kerberos(), logins.members().map(Logins.Members::users))
                 .<Reloadable<?>>flatMap(Optional::stream)
@@ -123,7 +129,7 @@ public final class MemberAuth implements AutoCloseable {
     /** Why new users or keys are refused, or why clients are. */
     public List<String> warnings() {
         return Stream.concat(
-                        fresh().stream()
+                        reloadables().stream()
                                 .flatMap(each -> each
                                         .problem()
                                         .map(problem -> "the new %s are refused, the old ones stay in use: %s"
@@ -135,17 +141,17 @@ public final class MemberAuth implements AutoCloseable {
 
     /** How often new users or keys were adopted since the start. */
     public long adopted() {
-        return fresh().stream().mapToLong(Reloadable::adopted).sum();
+        return reloadables().stream().mapToLong(Reloadable::adopted).sum();
     }
 
     /** How often new ones were refused. */
     public long refused() {
-        return fresh().stream().mapToLong(Reloadable::refused).sum();
+        return reloadables().stream().mapToLong(Reloadable::refused).sum();
     }
 
     @Override
     public void close() {
-        looking.close();
+        reloading.close();
         asking.ifPresent(Loop::close);
     }
 }

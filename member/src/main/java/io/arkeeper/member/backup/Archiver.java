@@ -49,11 +49,11 @@ public final class Archiver implements AutoCloseable {
     private final ClockWatch watch = new ClockWatch(clock, () -> Duration.ofNanos(System.nanoTime()));
     private final RepeatedTask pruning = new RepeatedTask("the deletion of old backup files", Duration.ofHours(1));
     private final RepeatedTask shipping = new RepeatedTask("the backup of transactions", Duration.ofSeconds(2));
-    private final RepeatedTask upkeep = new RepeatedTask("the upkeep of the backup", Duration.ofMinutes(1));
+    private final RepeatedTask snapshotting = new RepeatedTask("the upkeep of the backup", Duration.ofMinutes(1));
     private final RepeatedTask verifying = new RepeatedTask("the verification of the backup", Duration.ofHours(1));
     private final List<Loop> loops = List.of(
             new Loop("backup-log", LOOK, this::ship),
-            new Loop("backup-upkeep", LOOK, this::keepUp),
+            new Loop("backup-upkeep", LOOK, this::takeSnapshots),
             new Loop("backup-prune", Duration.ofSeconds(1), this::prune),
             new Loop("backup-clock", LOOK, this::watchClock),
             new Loop("backup-leader-clock", Duration.ofSeconds(3), this::watchLeader),
@@ -125,7 +125,7 @@ public final class Archiver implements AutoCloseable {
             }
             if (!shipper.timeline().equals(before)
                     || (failed && shipping.problem().isEmpty())) {
-                upkeep.restartIn(Duration.ZERO);
+                snapshotting.restartIn(Duration.ZERO);
             }
         }
     }
@@ -135,7 +135,7 @@ public final class Archiver implements AutoCloseable {
         key = Optional.of(archive.keyId());
         if (former.isPresent() && !former.equals(key)) {
             snapshotWanted.set(true);
-            upkeep.restartIn(Duration.ZERO);
+            snapshotting.restartIn(Duration.ZERO);
         }
         if (endWanted.getAndSet(false)) {
             current.shipToTheEnd();
@@ -148,11 +148,11 @@ public final class Archiver implements AutoCloseable {
         shipping.restartIn(Duration.ZERO);
         verifying.restartIn(SETTLED);
         pruning.restartIn(Duration.ZERO);
-        key = Optional.empty(); // the upkeep compares the key with the newest snapshot's
+        key = Optional.empty(); // SnapshotScheduler compares the key with the newest snapshot's
         LogShipper shipper = new LogShipper(term, ensemble.get(), archive, log, clock);
         return new Duty(
                 shipper,
-                new Upkeep(shipper, archive, settings, snapshotWanted, clock, observations),
+                new SnapshotScheduler(shipper, archive, settings, snapshotWanted, clock, observations),
                 new Pruning(
                         shipper,
                         archive,
@@ -176,11 +176,11 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
-    private void keepUp() throws InterruptedException {
-        upkeep.runIfDue(() -> {
+    private void takeSnapshots() throws InterruptedException {
+        snapshotting.runIfDue(() -> {
             Optional<Duty> now = leading();
             if (now.isPresent()) {
-                now.get().upkeep().run();
+                now.get().snapshots().run();
                 return;
             }
             Optional<TimelineId> own =
@@ -204,14 +204,14 @@ public final class Archiver implements AutoCloseable {
     }
 
     private void verify() throws InterruptedException {
-        Optional<Upkeep> now =
-                leading().map(Duty::upkeep).filter(each -> each.snapshotAt().isPresent());
+        Optional<SnapshotScheduler> now =
+                leading().map(Duty::snapshots).filter(each -> each.snapshotAt().isPresent());
         if (now.filter(this::needsVerification).isPresent()) {
             verifying.runIfDue(verification::run);
         }
     }
 
-    private boolean needsVerification(Upkeep state) {
+    private boolean needsVerification(SnapshotScheduler state) {
         return settings.schedule().needsVerification(state.lastVerification(), clock.instant());
     }
 
@@ -222,7 +222,7 @@ public final class Archiver implements AutoCloseable {
     /** Archives the committed transactions and reads the verifications without waiting for the schedule. */
     public void refresh() {
         shipping.dueIn(Duration.ZERO);
-        upkeep.dueIn(Duration.ZERO);
+        snapshotting.dueIn(Duration.ZERO);
     }
 
     /** Also records that no transaction has followed so far, so that a restore can be undone. */
@@ -234,7 +234,7 @@ public final class Archiver implements AutoCloseable {
     public void requestSnapshot() {
         snapshotWanted.set(true);
         shipping.restartIn(Duration.ZERO);
-        upkeep.restartIn(Duration.ZERO);
+        snapshotting.restartIn(Duration.ZERO);
     }
 
     /** Frees the memory of a scheduled verification. */
@@ -257,17 +257,17 @@ public final class Archiver implements AutoCloseable {
                         archive.toString(),
                         each.shipper().archived(),
                         each.shipper().lag(),
-                        each.upkeep().snapshotAt(),
-                        each.upkeep().verifiedAt(),
-                        shipping.problem().or(upkeep::problem),
-                        verificationProblem(each.upkeep()),
+                        each.snapshots().snapshotAt(),
+                        each.snapshots().verifiedAt(),
+                        shipping.problem().or(snapshotting::problem),
+                        verificationProblem(each.snapshots()),
                         pruning.problem(),
                         observations.incidents()))
                 // a new leader, before it has taken the backup over
                 .or(() -> terms.get().map(_ -> BackupReport.unknown(archive.toString())));
     }
 
-    private Optional<String> verificationProblem(Upkeep state) {
+    private Optional<String> verificationProblem(SnapshotScheduler state) {
         return verifying.problem().filter(_ -> needsVerification(state)).or(() -> state.lastVerification()
                 .filter(last -> !last.passed())
                 .map(last ->

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** The work of one term. */
-record Duty(LogShipper shipper, Upkeep upkeep, Pruning pruning, ClockWatch watch) {
+record Duty(LogShipper shipper, SnapshotScheduler snapshots, Pruning pruning, ClockWatch watch) {
 
     /** Archives the committed transactions, and the steps of the clock among them. */
     void ship() throws IOException, InterruptedException {

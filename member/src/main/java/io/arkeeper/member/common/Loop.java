@@ -7,7 +7,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats a task on a thread of its own until it is closed, also after a turn that failed. */
+/**
+ * Repeats a task on a thread of its own until it is closed, also after a turn that failed.
+ *
+ * <p>Turns never overlap. Any thread may call {@link #close()}, which neither interrupts a turn nor waits for it. A
+ * loop that is closed before its start still runs one turn.
+ */
 public final class Loop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);

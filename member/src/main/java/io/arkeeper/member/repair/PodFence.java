@@ -30,10 +30,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Kubernetes reuses addresses. So once DNS caches have forgotten the deleted pod, an address is accepted while a
  * member's name resolves to it.
+ *
+ * <p>HTTP threads add addresses under this object's lock, which also guards {@code file}. An address is on the volume
+ * before it is refused. The server's threads call {@link #test} without the lock.
  */
 public final class PodFence implements Predicate<InetAddress> {
     private static final Logger LOG = LoggerFactory.getLogger(PodFence.class);
-    private static final Duration CACHED = Duration.ofMinutes(2); // four times the usual TTL of a cluster's DNS
+    /** Four times the usual TTL of a cluster's DNS. */
+    private static final Duration MAX_DNS_CACHE_AGE = Duration.ofMinutes(2);
 
     private final Function<String, Verdict> mayFence;
     private final Predicate<InetAddress> isOfAMember;
@@ -103,7 +107,8 @@ public final class PodFence implements Predicate<InetAddress> {
     public boolean test(InetAddress address) {
         Instant since = fenced.get(address);
         return since != null
-                && (Duration.between(since, clock.instant()).abs().compareTo(CACHED) < 0 || !isOfAMember.test(address));
+                && (Duration.between(since, clock.instant()).abs().compareTo(MAX_DNS_CACHE_AGE) < 0
+                        || !isOfAMember.test(address));
     }
 
     /** A member that serves may hold acknowledged writes that most others lack, although its node is not ready. */

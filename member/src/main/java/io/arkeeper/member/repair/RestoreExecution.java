@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public record RestoreExecution(MemberContext context, MemberDisk disk) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreExecution.class);
-    private static final Duration ASK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** What the volume holds afterwards. */
     public DiskFinding carryOut(DiskFinding before) {
@@ -84,7 +84,7 @@ public record RestoreExecution(MemberContext context, MemberDisk disk) {
                 return;
             }
             context.status().enter(MemberState.ASKING_PEERS, new Obstacle(Cause.RESTORING, start.reason()));
-            context.stop().pause(ASK);
+            context.stop().pause(POLL_INTERVAL);
         }
     }
 }

@@ -26,11 +26,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Accepts the order for a restore. The command gives it to all other members first, which only watch the source. The
  * order to the source is the one step that decides: without it nothing changes, after it the members need no command.
+ *
+ * <p>HTTP threads and the thread {@code restore-watch} call it. This object's lock guards {@code watching}, and orders
+ * the acceptance of an order against the beginning of a restore. The watch asks other members without the lock, and so
+ * checks the order again before it acts.
  */
 public final class RestoreRequests implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRequests.class);
-    private static final int QUICK_QUESTIONS = 600; // two minutes; after that the command was probably interrupted
+    private static final int MAX_QUICK_POLLS = 600; // two minutes; after that the command was probably interrupted
 
     private final MemberContext context;
     private final Supplier<Optional<MemberDisk>> disk;
@@ -54,13 +58,13 @@ public final class RestoreRequests implements AutoCloseable {
         if (watching.isEmpty() && files.expected().isPresent()) {
             watching = Optional.of(new Loop(
                     "restore-watch",
-                    () -> Duration.ofMillis(asked.incrementAndGet() < QUICK_QUESTIONS ? 200 : 10_000),
-                    this::look));
+                    () -> Duration.ofMillis(asked.incrementAndGet() < MAX_QUICK_POLLS ? 200 : 10_000),
+                    this::pollSource));
             watching.get().start();
         }
     }
 
-    private void look() {
+    private void pollSource() {
         files.expected()
                 .filter(_ -> context.status().get().content().isPresent())
                 .filter(order -> context.reports().values().stream()

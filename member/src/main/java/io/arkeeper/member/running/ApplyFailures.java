@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * Ends the process when applying transactions has failed, and reports that failure after the restart.
  *
  * <p>The note is a file beside the snapshots, so a resync moves it aside with them. A clean stop deletes it.
+ *
+ * <p>The member's main thread writes both fields, and any thread reads them. The lock is held from a failure until the
+ * process halts, so a stop at that moment cannot delete the note.
  */
 public final class ApplyFailures {
 
@@ -63,7 +66,7 @@ public final class ApplyFailures {
      * Does not return. A shutdown would let ZooKeeper finish a snapshot of the tree, or send it to a follower. The log is
      * as safe as after a power cut.
      */
-    public synchronized void whileRunning(NotApplied failure) {
+    synchronized void whileRunning(NotApplied failure) {
         try {
             LOG.error("ZooKeeper failed; please report it with this stack trace", failure);
             write(failure.failure());
@@ -85,7 +88,7 @@ public final class ApplyFailures {
     }
 
     /** The member has served since the failure, and was asked to stop. */
-    public synchronized void forget() {
+    synchronized void forget() {
         try {
             if (last.isPresent()) {
                 Files.deleteIfExists(note.orElseThrow());

@@ -16,32 +16,32 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It has a thread of its own, so that a hanging disk does not look like a hanging server.
  */
-public final class DiskWatch implements AutoCloseable {
+final class DiskWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final Supplier<List<DiskSpace>> volumes;
     private final CurrentStatus status;
     private final Consumer<DiskSpace> whenFull;
-    private final Loop looking = new Loop("disk-watch", LOOK, this::look);
+    private final Loop loop = new Loop("disk-watch", CHECK_INTERVAL, this::check);
 
     /**
      * @param volumes returns the space of each of them
      * @param whenFull is told at every check of a volume on which the member cannot continue
      */
-    public DiskWatch(Supplier<List<DiskSpace>> volumes, CurrentStatus status, Consumer<DiskSpace> whenFull) {
+    DiskWatch(Supplier<List<DiskSpace>> volumes, CurrentStatus status, Consumer<DiskSpace> whenFull) {
         this.volumes = volumes;
         this.status = status;
         this.whenFull = whenFull;
     }
 
-    public void start() {
-        looking.start();
+    void start() {
+        loop.start();
     }
 
-    void look() {
+    void check() {
         List<DiskSpace> spaces = volumes.get();
         Optional<DiskSpace> low = spaces.stream().filter(DiskSpace::isLow).findFirst();
         if (low.isPresent() && status.get().alarm().isEmpty()) {
@@ -53,6 +53,6 @@ public final class DiskWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        looking.close();
+        loop.close();
     }
 }

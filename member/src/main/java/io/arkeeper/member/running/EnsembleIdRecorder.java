@@ -21,8 +21,12 @@ import org.slf4j.LoggerFactory;
  * <p>Data that a leader has sent belong to its ensemble, whatever was recorded before. A volume that had data keeps its
  * id; one without, such as one of plain ZooKeeper, gets the leader's. A leader without one asks {@link
  * LeaderIdentity}.
+ *
+ * <p>The two threads of {@link ServerWatch} call it: one {@link #serves()}, the other {@link #confirm}, which alone
+ * uses {@code confirmed}. This object's lock guards the record on the volume, and is not held while another member is
+ * asked.
  */
-public final class EnsembleIdRecorder {
+final class EnsembleIdRecorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleIdRecorder.class);
 
@@ -39,7 +43,7 @@ public final class EnsembleIdRecorder {
      * @param ask asks another member
      * @param asLeader finds the id while this member leads
      */
-    public EnsembleIdRecorder(
+    EnsembleIdRecorder(
             MemberIdentity self,
             JoinRecord entry,
             boolean hadData,
@@ -56,7 +60,7 @@ public final class EnsembleIdRecorder {
 
     /** Called when it serves for the first time, before it reports that it is ready. */
     void serves() {
-        synchronized (this) { // both threads of ServerWatch write the note
+        synchronized (this) {
             entry.noteMembership(self);
         }
         status.update(now -> now.holding(DiskContent.DATA));

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Recognises members of other ensembles by their names and by their answers. It asks them again each time, and briefly,
  * because the server holds up other members while it waits.
  */
-public final class ForeignEnsembleLookup implements ForeignEnsembles {
+final class ForeignEnsembleLookup implements ForeignEnsembles {
 
     private static final Logger LOG = LoggerFactory.getLogger(ForeignEnsembleLookup.class);
 

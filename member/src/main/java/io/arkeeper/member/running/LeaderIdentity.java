@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param peers asks the other members
  */
-public record LeaderIdentity(
+record LeaderIdentity(
         MemberId self,
         Supplier<Optional<ServerView>> server,
         Supplier<SortedMap<MemberId, PeerReport>> peers,
@@ -32,12 +32,12 @@ public record LeaderIdentity(
     private static final Logger LOG = LoggerFactory.getLogger(LeaderIdentity.class);
 
     /** Gives each leader of the ensemble the same identity. */
-    public interface Agreement {
+    interface Agreement {
         EnsembleId agree() throws RefusedRequest, InterruptedException;
     }
 
     /** Empty unless this member leads, and while the identity is not known. */
-    public Optional<EnsembleId> find() {
+    Optional<EnsembleId> find() {
         Optional<ServerView> leading = server.get().filter(ServerView::leads);
         if (leading.isEmpty()) {
             return Optional.empty();

@@ -19,9 +19,9 @@ import java.time.Duration;
 import java.util.List;
 
 /** The backup of a member with a {@code backup.target}, for as long as its server runs. */
-public final class MemberBackup implements AutoCloseable {
+final class MemberBackup implements AutoCloseable {
 
-    private static final Duration LOOK_FOR_PURGE = Duration.ofSeconds(10);
+    private static final Duration PURGE_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final Archiver archiver;
     private final Loop purging;
@@ -41,7 +41,7 @@ public final class MemberBackup implements AutoCloseable {
                 log);
         purging = new Loop(
                 "purge",
-                LOOK_FOR_PURGE,
+                PURGE_CHECK_INTERVAL,
                 () -> purge.runIfDue(archiver.archivedZxid(), disk.space().ofEach()));
         new BackupMetrics(metrics, archiver::state).register();
         purges = zooCfg.purgeHours() > 0;
@@ -59,7 +59,7 @@ public final class MemberBackup implements AutoCloseable {
         }
     }
 
-    public Archiver archiver() {
+    Archiver archiver() {
         return archiver;
     }
 

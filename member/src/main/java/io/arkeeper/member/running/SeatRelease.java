@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
  * Waits for the removal of a member that does not come back. The member asks for it in its report, and continues to
  * serve until the leader has removed it. If that takes too long, it stops all the same.
  */
-public final class SeatRelease {
+final class SeatRelease {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeatRelease.class);
 
-    private static final Duration LOOK = Duration.ofMillis(50);
-    private static final Duration ASKING = Duration.ofSeconds(5);
-    private static final Duration ASK_AGAIN = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration SCALE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     private final MemberIdentity self;
     private final Supplier<Topology> topology;
@@ -39,7 +39,7 @@ public final class SeatRelease {
      * @param scales asks Kubernetes how many pods a StatefulSet wants
      * @param within how long to wait for the removal
      */
-    public SeatRelease(
+    SeatRelease(
             MemberIdentity self,
             Supplier<Topology> topology,
             Function<String, Scale> scales,
@@ -58,7 +58,7 @@ public final class SeatRelease {
      * Asks once in advance what it will ask when the member is told to stop. The first request of a process takes
      * longest, and would delay the stop.
      */
-    public void rehearse() {
+    void rehearse() {
         LOG.debug("if it were told to stop: {}", judge(ask()).reason());
     }
 
@@ -75,10 +75,10 @@ public final class SeatRelease {
      * scaling would assume that it comes back, and several such entries may be the quorum.
      */
     private Scale askUntilAnswered() {
-        long deadline = System.nanoTime() + (within.compareTo(ASKING) < 0 ? within : ASKING).toNanos();
+        long deadline = System.nanoTime() + (within.compareTo(SCALE_TIMEOUT) < 0 ? within : SCALE_TIMEOUT).toNanos();
         Scale scale = ask();
         while (scale instanceof Scale.Unanswered && System.nanoTime() < deadline) {
-            stop.pause(ASK_AGAIN);
+            stop.pause(RETRY_INTERVAL);
             scale = ask();
         }
         return scale;
@@ -89,7 +89,7 @@ public final class SeatRelease {
      *
      * @param server the state of the server now
      */
-    public void leave(Supplier<Optional<ServerView>> server) {
+    void leave(Supplier<Optional<ServerView>> server) {
         if (!isInConfiguration(server)) {
             return;
         }
@@ -101,7 +101,7 @@ public final class SeatRelease {
         status.update(MemberStatus::leaving);
         long deadline = System.nanoTime() + within.toNanos();
         while (isInConfiguration(server) && System.nanoTime() < deadline) {
-            stop.pause(LOOK);
+            stop.pause(POLL_INTERVAL);
         }
         if (isInConfiguration(server)) {
             LOG.warn("was not removed within {}s; stops, and stays in the configuration", within.toSeconds());

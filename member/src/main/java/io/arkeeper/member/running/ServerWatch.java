@@ -34,24 +34,27 @@ import java.util.function.Supplier;
  *
  * <p>It uses threads of its own because the server's locks may be held while a name server does not answer; probes read
  * the last status and never wait.
+ *
+ * <p>Only the thread {@code server-watch} writes {@code served} and {@code serving}, and only {@code election-outlook},
+ * which may wait for other members, writes {@code outlook}.
  */
-public final class ServerWatch implements AutoCloseable {
+final class ServerWatch implements AutoCloseable {
 
-    private static final Duration LOOK = Duration.ofMillis(200);
-    private static final Duration LOOK_BEFORE = Duration.ofMillis(20); // until it serves, because clients wait for that
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+    private static final Duration STARTUP_CHECK_INTERVAL = Duration.ofMillis(20); // clients wait for the start
     private static final Obstacle ELECTION = new Obstacle(Cause.ELECTING, "looking for a leader");
-    private static final Duration ASK_PEERS = Duration.ofSeconds(2); // only while there is no leader
+    private static final Duration PEER_POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final MemberIdentity self;
     private final EmbeddedServer server;
-    private final EnsembleIdRecorder notes;
+    private final EnsembleIdRecorder recorder;
     private final CurrentStatus status;
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
     private final Supplier<Optional<Obstacle>> adopting;
     private final Consumer<String> whenForeign;
-    private final Loop looking = new Loop("server-watch", this::pause, this::look);
-    private final Loop explaining = new Loop("election-outlook", ASK_PEERS, this::explain);
+    private final Loop checking = new Loop("server-watch", this::pause, this::check);
+    private final Loop explaining = new Loop("election-outlook", PEER_POLL_INTERVAL, this::explain);
     private volatile boolean served;
     private volatile boolean serving;
     private volatile Obstacle outlook = ELECTION;
@@ -63,12 +66,12 @@ public final class ServerWatch implements AutoCloseable {
     ServerWatch(
             MemberContext context,
             EmbeddedServer server,
-            EnsembleIdRecorder notes,
+            EnsembleIdRecorder recorder,
             Supplier<Optional<Obstacle>> adopting,
             Consumer<String> whenForeign) {
         this.self = context.self();
         this.server = server;
-        this.notes = notes;
+        this.recorder = recorder;
         this.status = context.status();
         this.topology = context.topology();
         this.questions = context.questions();
@@ -76,23 +79,23 @@ public final class ServerWatch implements AutoCloseable {
         this.whenForeign = whenForeign;
     }
 
-    public void start() {
-        looking.start();
+    void start() {
+        checking.start();
         explaining.start();
     }
 
     private Duration pause() {
-        return served ? LOOK : LOOK_BEFORE;
+        return served ? CHECK_INTERVAL : STARTUP_CHECK_INTERVAL;
     }
 
-    private void look() {
+    private void check() {
         Optional<ServerView> view = server.view();
         if (view.isEmpty()) {
             return; // still loading its database
         }
         serving = view.get().serving();
         if (serving && !served) {
-            notes.serves(); // may fail, and is tried again then
+            recorder.serves(); // may fail, and is tried again then
             served = true;
         }
         Optional<Obstacle> activity = adopting.get();
@@ -132,7 +135,7 @@ public final class ServerWatch implements AutoCloseable {
 
     private void explain() {
         if (serving) {
-            notes.confirm(server::view);
+            recorder.confirm(server::view);
         }
         if (serving || server.view().isEmpty() || adopting.get().isPresent()) {
             outlook = ELECTION;
@@ -154,7 +157,7 @@ public final class ServerWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        looking.close();
+        checking.close();
         explaining.close();
     }
 }

@@ -28,10 +28,14 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Finds out at a member's start whether it takes part in an adoption, and says what it does there. */
+/**
+ * Finds out at a member's start whether it takes part in an adoption, and says what it does there.
+ *
+ * <p>Only the member's main thread changes {@code adoption}, and only before the server starts. Any thread may read it.
+ */
 public final class AdoptionStart {
     private static final String REQUEST = "adopt"; // a key of the ConfigMap, there while the chart's value is true
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final MemberSettings settings;
     private final CurrentStatus status;
@@ -100,7 +104,7 @@ public final class AdoptionStart {
                 adoption = Optional.empty();
                 return;
             }
-            stop.pause(LOOK);
+            stop.pause(POLL_INTERVAL);
         }
     }
 

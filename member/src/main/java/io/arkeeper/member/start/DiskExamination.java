@@ -32,7 +32,7 @@ public final class DiskExamination {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskExamination.class);
 
-    private static final Duration LOOK_FOR_SPACE = Duration.ofSeconds(1);
+    private static final Duration SPACE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final MemberSettings settings;
     private final MemberDisk disk;
@@ -123,7 +123,7 @@ public final class DiskExamination {
                 purge();
             }
             purged = true;
-            stop.pause(LOOK_FOR_SPACE);
+            stop.pause(SPACE_CHECK_INTERVAL);
         }
         return false;
     }

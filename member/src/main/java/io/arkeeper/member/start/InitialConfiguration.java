@@ -46,10 +46,10 @@ public final class InitialConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(InitialConfiguration.class);
 
-    private static final Duration FIRST_QUESTIONS = Duration.ofMillis(100); // members of one install start together
-    private static final Duration LATER_QUESTIONS = Duration.ofSeconds(1);
+    private static final Duration SHORT_INTERVAL = Duration.ofMillis(100); // members of one install start together
+    private static final Duration LONG_INTERVAL = Duration.ofSeconds(1);
     private static final SameEnsembleDecision NO_DATA = new Start("the volume holds no data");
-    private static final int QUICK_QUESTIONS = 100; // at the short interval: ten seconds
+    private static final int MAX_QUICK_POLLS = 100; // at the short interval: ten seconds
 
     private final MemberIdentity self;
     private final MemberDisk disk;
@@ -119,7 +119,7 @@ public final class InitialConfiguration {
                 case SameEnsembleDecision.Wait wait ->
                     status.enter(MemberState.ASKING_PEERS, new Obstacle(wait.cause(), wait.reason()));
             }
-            stop.pause(asked < QUICK_QUESTIONS ? FIRST_QUESTIONS : LATER_QUESTIONS);
+            stop.pause(asked < MAX_QUICK_POLLS ? SHORT_INTERVAL : LONG_INTERVAL);
         }
         return Optional.empty();
     }

@@ -8,7 +8,12 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The member's current status. Reading it never waits. Once the member stops, its status does not change any more. */
+/**
+ * The member's current status. Reading it never waits. Once the member stops, its status does not change any more.
+ *
+ * <p>Any thread may call any method. This object's lock orders the changes, so a function given to {@link #update} or
+ * {@link #await} must not wait for anything.
+ */
 public final class CurrentStatus {
 
     private static final Logger LOG = LoggerFactory.getLogger(CurrentStatus.class);
@@ -45,9 +50,9 @@ public final class CurrentStatus {
     }
 
     /** Returns once the status matches, or after the time. */
-    public synchronized void await(Predicate<MemberStatus> wanted, Duration longest) throws InterruptedException {
-        long deadline = System.nanoTime() + longest.toNanos();
-        for (long left = longest.toNanos(); left > 0 && !wanted.test(status); left = deadline - System.nanoTime()) {
+    public synchronized void await(Predicate<MemberStatus> wanted, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        for (long left = timeout.toNanos(); left > 0 && !wanted.test(status); left = deadline - System.nanoTime()) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
     }

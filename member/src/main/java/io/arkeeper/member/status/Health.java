@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 public final class Health {
 
     /** The status is refreshed every 200 ms; a much older one means that the server does not answer. */
-    private static final Duration FRESH = Duration.ofSeconds(5);
+    private static final Duration MAX_READY_AGE = Duration.ofSeconds(5);
     /**
      * How long the server may keep a lock, e.g. while it writes a snapshot's end, before the process counts as broken.
      */
-    private static final Duration SOUND = Duration.ofSeconds(60);
+    private static final Duration MAX_LIVE_AGE = Duration.ofSeconds(60);
 
     private final Supplier<MemberStatus> status;
     private final LongSupplier nanos;
@@ -42,7 +42,7 @@ public final class Health {
 
     public Verdict live() {
         MemberStatus now = status.get();
-        if (now.state() == MemberState.RUNNING && age(now).compareTo(SOUND) > 0) {
+        if (now.state() == MemberState.RUNNING && age(now).compareTo(MAX_LIVE_AGE) > 0) {
             return Verdict.no("the server has not answered for %ds".formatted(age(now).toSeconds()));
         }
         return Verdict.yes(now.reason());
@@ -69,7 +69,7 @@ public final class Health {
         if (now.state() != MemberState.RUNNING || !now.serves()) {
             return Optional.of(new Obstacle(now.cause(), now.reason()));
         }
-        return age(now).compareTo(FRESH) > 0
+        return age(now).compareTo(MAX_READY_AGE) > 0
                 ? Optional.of(new Obstacle(
                         Cause.NOT_RESPONDING, "the server has not answered for %ds".formatted(age(now).toSeconds())))
                 : Optional.empty();

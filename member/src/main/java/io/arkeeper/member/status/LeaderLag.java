@@ -15,10 +15,12 @@ import java.util.function.Supplier;
  *
  * <p>A read returns the last measurement and begins the next one. It never waits for the leader, because {@code mntr}
  * reads the metrics in a thread that serves clients.
+ *
+ * <p>Any thread may read. The lock guards {@code nextNanos}, so at most one measurement begins in each interval.
  */
-public final class LeaderLag implements Supplier<OptionalLong> {
+final class LeaderLag implements Supplier<OptionalLong> {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1); // at least, between two questions to the leader
+    private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Supplier<Optional<ServerView>> server;
     private final Function<MemberId, OptionalLong> zxidOf;
@@ -34,7 +36,7 @@ public final class LeaderLag implements Supplier<OptionalLong> {
      * @param ownZxid this member's last transaction, read at the time of the call
      * @param nanos a ticker, such as {@link System#nanoTime}
      */
-    public LeaderLag(
+    LeaderLag(
             Supplier<Optional<ServerView>> server,
             Function<MemberId, OptionalLong> zxidOf,
             Supplier<OptionalLong> ownZxid,
@@ -68,7 +70,7 @@ public final class LeaderLag implements Supplier<OptionalLong> {
         if (now - nextNanos < 0) {
             return false;
         }
-        nextNanos = now + PAUSE.toNanos();
+        nextNanos = now + MIN_POLL_INTERVAL.toNanos();
         return true;
     }
 

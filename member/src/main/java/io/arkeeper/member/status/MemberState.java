@@ -2,7 +2,7 @@ package io.arkeeper.member.status;
 
 import io.arkeeper.core.Cause;
 
-/** A member's phase. It only moves forward. */
+/** A member's phase, which only moves forward. Its name is {@code state} in the member's report, and never changes. */
 public enum MemberState {
     CHECKING_DISK(Cause.STARTING),
     WAITING_FOR_SPACE(Cause.DISK_FULL),

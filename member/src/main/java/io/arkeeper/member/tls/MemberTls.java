@@ -32,20 +32,24 @@ import org.slf4j.LoggerFactory;
 /**
  * TLS of a running member: reloads its certificates, and switches between plaintext and TLS as {@link TlsMigration}
  * decides.
+ *
+ * <p>Any thread may ask it. Only the thread {@code tls-migration} changes {@code required}, once and after the volume
+ * has recorded it. {@link #start} sets its three functions before that thread and the server start, so they need no
+ * lock.
  */
 public final class MemberTls implements PeerTls, QuorumSecurity, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberTls.class);
 
-    private static final Duration LOOK = Duration.ofSeconds(1); // kubelet itself takes up to a minute
-    private static final Duration STEP = Duration.ofSeconds(1);
+    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1); // the kubelet takes up to a minute
+    private static final Duration MIGRATION_INTERVAL = Duration.ofSeconds(1);
 
     private final TlsSettings settings;
     private final TlsStore store;
     private final TlsRequiredMarker marker;
     private final Map<MemberId, TlsState> heard = new ConcurrentHashMap<>();
-    private final Loop looking;
-    private final Loop stepping = new Loop("tls-migration", STEP, this::step);
+    private final Loop reloading;
+    private final Loop migrating = new Loop("tls-migration", MIGRATION_INTERVAL, this::step);
     private volatile boolean required;
     private volatile String lastReason = "";
     private Function<Collection<MemberId>, SortedMap<MemberId, PeerReport>> ask = ids -> new TreeMap<>();
@@ -56,7 +60,7 @@ public final class MemberTls implements PeerTls, QuorumSecurity, AutoCloseable {
         this.settings = settings;
         this.store = store;
         this.marker = marker;
-        this.looking = new Loop("tls-material", LOOK, store::look);
+        this.reloading = new Loop("tls-material", RELOAD_INTERVAL, store::look);
         this.required = settings.wanted() && marker.isSet();
     }
 
@@ -124,16 +128,16 @@ public final class MemberTls implements PeerTls, QuorumSecurity, AutoCloseable {
         this.ask = ask;
         this.others = others;
         this.onRequired = onRequired;
-        looking.start();
+        reloading.start();
         if (settings.wanted() && !required) {
-            stepping.start();
+            migrating.start();
         }
     }
 
     /** Requires TLS once all others accept it. */
     private void step() {
         if (required) {
-            stepping.close();
+            migrating.close();
             return;
         }
         SortedMap<MemberId, Optional<TlsState>> states = new TreeMap<>();
@@ -213,7 +217,7 @@ public final class MemberTls implements PeerTls, QuorumSecurity, AutoCloseable {
 
     @Override
     public void close() {
-        looking.close();
-        stepping.close();
+        reloading.close();
+        migrating.close();
     }
 }

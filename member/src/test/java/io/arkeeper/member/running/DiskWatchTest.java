@@ -29,7 +29,7 @@ final class DiskWatchTest {
 
     private List<String> said() {
         try (LogLines log = LogLines.of(DiskWatch.class.getName())) {
-            watch.look();
+            watch.check();
             return log.lines();
         }
     }
@@ -71,7 +71,7 @@ final class DiskWatchTest {
     void reportsTheVolumeOnWhichItCannotContinue() {
         volumes = List.of(data(1000), log(9));
 
-        watch.look();
+        watch.check();
 
         assertThat(told).containsExactly(log(9));
     }

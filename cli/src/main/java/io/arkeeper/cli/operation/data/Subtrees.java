@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The largest and the fastest growing subtrees, by two samples of one member.
  *
- * @param from the time of the earlier sample; empty like {@code to} and the lists if no member has a sample
+ * @param from the time of the earlier sample. If no member has a sample, both times and both lists are empty
  */
 public record Subtrees(Optional<Instant> from, Optional<Instant> to, List<Subtree> largest, List<Subtree> growing) {
 

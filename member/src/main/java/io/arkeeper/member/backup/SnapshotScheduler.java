@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The snapshots of one term: when they are due, close a gap, or follow a new key. */
-final class Upkeep {
+/** Takes the snapshots of one leader's term: on schedule, after a gap in the backup, and after a change of the key. */
+final class SnapshotScheduler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     private static final Duration LIST_PIECES = Duration.ofHours(1);
 
     private record Sealed(ArchivedSnapshot snapshot, Optional<Long> key) {}
@@ -40,7 +40,7 @@ final class Upkeep {
     private Duration nextListing;
     private long bytesAtSnapshot;
 
-    Upkeep(
+    SnapshotScheduler(
             LogShipper shipper,
             Archive archive,
             BackupSettings settings,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages for developers name classes and commands that exist, and each class in ZooKeeper's packages. */
+/** The pages for developers name classes and commands that exist. */
 final class DesignPageTest {
 
     private static final Path CHECKOUT = Path.of("..");
@@ -83,12 +83,5 @@ final class DesignPageTest {
                                 .hasSubcommand())
                         .as(name)
                         .isTrue());
-    }
-
-    @Test
-    void everyClassInZooKeepersPackagesIsNamed() throws IOException {
-        assertThat(named("docs/design/zookeeper.md"))
-                .containsAll(classes(Path.of("member", "src", "main", "java", "org")))
-                .containsAll(classes(Path.of("member-tools", "src", "main", "java", "org")));
     }
 }

@@ -24,6 +24,7 @@ final class SilentLeaderST {
 
     private static final String FOLLOWER_LEAVES = "the leader has sent nothing for";
     private static final String LEADER_STEPS_DOWN = "stops leading: it has heard no majority";
+    private static final Duration FOUR_HEARTBEATS = Duration.ofSeconds(1);
     private static final Duration BEYOND_THE_LIMIT = Duration.ofMillis(3500); // and well within syncTicks
 
     @TempDir
@@ -33,10 +34,13 @@ final class SilentLeaderST {
         await().pollDelay(time).until(() -> true);
     }
 
-    /** A leader promises to step down once it has heard its majority. */
-    private static String settledLeader(TestEnsemble ensemble) {
-        letPass(Duration.ofSeconds(1));
-        return ensemble.leader();
+    /**
+     * A leader promises to step down once it has heard its majority. A member that holds connections has answered a
+     * heartbeat, and the promise follows within three more. No metric shows the promise itself.
+     */
+    private static void awaitPromise(TestEnsemble ensemble) {
+        HeldConnectionsST.awaitHolding(ensemble, ensemble.names());
+        letPass(FOUR_HEARTBEATS);
     }
 
     private static Optional<Long> epoch(TestEnsemble ensemble) {
@@ -47,7 +51,8 @@ final class SilentLeaderST {
     void aLeaderThatIsCutOffStepsDown_andItsFollowersLeaveIt() throws Exception {
         try (NamespaceNetwork network = NamespaceNetwork.of(3);
                 TestEnsemble ensemble = TestEnsemble.started(root, TestRelease.WITH_DEFAULT_TICKS.in(network))) {
-            String leader = settledLeader(ensemble);
+            awaitPromise(ensemble);
+            String leader = ensemble.leader();
 
             network.cut(Link.split(Set.of(ensemble.names().indexOf(leader)), 3));
 
@@ -66,7 +71,7 @@ final class SilentLeaderST {
     @Tag("long")
     void neitherOneSilentFollowerNorAPauseOfAllMembersEndsTheTerm() {
         try (TestEnsemble ensemble = TestEnsemble.started(root, TestRelease.WITH_DEFAULT_TICKS)) {
-            settledLeader(ensemble);
+            awaitPromise(ensemble);
             Optional<Long> before = epoch(ensemble);
 
             for (List<String> paused : List.of(List.of(ensemble.anyFollower()), ensemble.names())) {
@@ -89,7 +94,7 @@ final class SilentLeaderST {
                     ensemble.names().stream().filter(pod -> !pod.equals(leader)).toList();
             try (ZooKeeper client = TestEnsemble.connect(ensemble.clientsOf(followers.getFirst()))) {
                 client.exists("/", false);
-                letPass(Duration.ofSeconds(1));
+                awaitPromise(ensemble);
                 ensemble.pods().pause(leader);
 
                 for (int i = 0; i < 20; i++) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.arkeeper.core.MemberId;
+import io.arkeeper.systemtest.bench.PlainServers;
 import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.CreateMode;
@@ -55,7 +57,19 @@ final class BesidePlainST {
 
         @Override
         int start() throws IOException {
-            return open(new PlainPods(network)).start(root, ordinal -> disks.environment(pod(ordinal)));
+            PlainServers.Setup setup = new PlainServers.Setup(
+                    Path.of(System.getProperty("arkeeper.member")),
+                    root.resolve("plain"),
+                    ordinal -> network.address(MemberId.ofOrdinal(ordinal)),
+                    Optional.empty(),
+                    "",
+                    "");
+            PlainServers servers = open(new PlainServers(setup, (command, ordinal) -> {
+                command.command().addAll(0, network.enter(MemberId.ofOrdinal(ordinal)));
+                command.environment().putAll(disks.environment(pod(ordinal)));
+            }));
+            servers.awaitServing();
+            return servers.awaitLeader();
         }
 
         @Override

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +39,10 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         return "127.0.%d.%d".formatted(subnet, ordinal + 1);
     }
 
+    static IntFunction<String> addresses(int subnet) {
+        return ordinal -> address(subnet, ordinal);
+    }
+
     /** Plain servers have the members' collector, and otherwise the JVM's defaults. */
     private List<String> java(String... more) {
         List<String> command = new ArrayList<>();
@@ -49,20 +54,24 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
 
     /** A server in a quorum with dynamic reconfiguration, like members. */
     ProcessBuilder plain(int subnet, int ordinal) throws IOException {
-        return plain(ordinal, quorum(subnet));
+        return plain(ordinal, quorum(addresses(subnet)));
     }
 
     /**
      * @param keys for TLS with clients and between servers
      * @param zooCfg further lines, which take precedence
      */
-    ProcessBuilder plain(int subnet, int ordinal, Optional<ClientFiles> keys, String zooCfg) throws IOException {
+    ProcessBuilder plain(IntFunction<String> addresses, int ordinal, Optional<ClientFiles> keys, String zooCfg)
+            throws IOException {
         return plain(
                 ordinal,
-                quorum(subnet) + keys.map(files -> tls(subnet, ordinal, files)).orElse("") + zooCfg);
+                quorum(addresses)
+                        + keys.map(files -> tls(addresses.apply(ordinal), files))
+                                .orElse("")
+                        + zooCfg);
     }
 
-    private static String tls(int subnet, int ordinal, ClientFiles files) {
+    private static String tls(String address, ClientFiles files) {
         return """
                 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
                 secureClientPortAddress=%s
@@ -74,12 +83,12 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
                 ssl.quorum.keyStore.location=%3$s
                 ssl.quorum.trustStore.location=%4$s
                 ssl.quorum.hostnameVerification=false
-                """.formatted(address(subnet, ordinal), Members.SECURE_CLIENTS, files.keys(), files.authorities());
+                """.formatted(address, Members.SECURE_CLIENTS, files.keys(), files.authorities());
     }
 
-    private String quorum(int subnet) {
+    private String quorum(IntFunction<String> addresses) {
         String servers = IntStream.range(0, most)
-                .mapToObj(other -> "server.%d=%2$s:2888:3888;%2$s:2181\n".formatted(other + 1, address(subnet, other)))
+                .mapToObj(other -> "server.%d=%2$s:2888:3888;%2$s:2181\n".formatted(other + 1, addresses.apply(other)))
                 .collect(Collectors.joining());
         return "standaloneEnabled=false\nreconfigEnabled=true\n" + servers;
     }

@@ -74,7 +74,11 @@ final class Ensemble implements AutoCloseable {
     private ProcessBuilder command(int ordinal) throws IOException {
         return switch (contender) {
             case PLAIN ->
-                commands.plain(subnet, ordinal, setup.tls() ? Optional.of(keysOf(ordinal)) : Optional.empty(), "");
+                commands.plain(
+                        Commands.addresses(subnet),
+                        ordinal,
+                        setup.tls() ? Optional.of(keysOf(ordinal)) : Optional.empty(),
+                        "");
 
             case ARKEEPER ->
                 commands.member(subnet, ordinal, setup.tls() ? certificates.environment() : setup.environment());

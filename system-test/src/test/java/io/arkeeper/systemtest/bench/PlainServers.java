@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /** Plain ZooKeeper from the jars of the member's distribution, without Arkeeper's own. */
@@ -19,20 +21,32 @@ public final class PlainServers implements Servers, AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     /**
-     * @param subnet the servers' addresses are 127.0.SUBNET.1 and the following ones
+     * @param addresses of the servers, by their ordinals
      * @param keys of the servers, if they use TLS
      * @param zooCfg further lines of {@code zoo.cfg}
      */
     public record Setup(
-            Path home, Path work, int subnet, Optional<ClientFiles> keys, String zooCfg, String javaOptions) {}
+            Path home,
+            Path work,
+            IntFunction<String> addresses,
+            Optional<ClientFiles> keys,
+            String zooCfg,
+            String javaOptions) {}
 
     private final Setup setup;
+    private final ObjIntConsumer<ProcessBuilder> adapt;
     private final Commands commands;
     private final List<Server> servers = new ArrayList<>();
 
     /** Starts the processes, and does not wait for them. */
     public PlainServers(Setup setup) throws IOException {
+        this(setup, (_, _) -> {});
+    }
+
+    /** @param adapt changes the command of the server with an ordinal before it starts */
+    public PlainServers(Setup setup, ObjIntConsumer<ProcessBuilder> adapt) throws IOException {
         this.setup = setup;
+        this.adapt = adapt;
         this.commands = new Commands(setup.home(), setup.work(), COUNT, "128m");
         for (int ordinal = 0; ordinal < COUNT; ordinal++) {
             servers.add(start(ordinal));
@@ -40,10 +54,11 @@ public final class PlainServers implements Servers, AutoCloseable {
     }
 
     private Server start(int ordinal) throws IOException {
-        ProcessBuilder command = commands.plain(setup.subnet(), ordinal, setup.keys(), setup.zooCfg());
+        ProcessBuilder command = commands.plain(setup.addresses(), ordinal, setup.keys(), setup.zooCfg());
         command.environment().put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 " + setup.javaOptions());
+        adapt.accept(command, ordinal);
         return Server.start(
-                command, Commands.address(setup.subnet(), ordinal), setup.work().resolve(ordinal + ".log"));
+                command, setup.addresses().apply(ordinal), setup.work().resolve(ordinal + ".log"));
     }
 
     public void awaitServing() throws IOException {
@@ -55,12 +70,12 @@ public final class PlainServers implements Servers, AutoCloseable {
     @Override
     public InetSocketAddress clientAddress(int ordinal) {
         int port = setup.keys().isPresent() ? Members.SECURE_CLIENTS : Members.CLIENTS;
-        return new InetSocketAddress(Commands.address(setup.subnet(), ordinal), port);
+        return new InetSocketAddress(setup.addresses().apply(ordinal), port);
     }
 
     @Override
     public void killLeader() throws IOException, InterruptedException {
-        int leader = awaitLeaderOtherThan(-1);
+        int leader = awaitLeader();
         servers.get(leader).process().destroyForcibly().waitFor();
         servers.set(leader, start(leader));
         awaitServing();
@@ -68,7 +83,7 @@ public final class PlainServers implements Servers, AutoCloseable {
 
     @Override
     public void freezeLeader() throws IOException, InterruptedException {
-        int leader = awaitLeaderOtherThan(-1);
+        int leader = awaitLeader();
         Server frozen = servers.get(leader);
         frozen.freeze();
         awaitLeaderOtherThan(leader);
@@ -76,6 +91,11 @@ public final class PlainServers implements Servers, AutoCloseable {
         await("the former leader follows").atMost(DEADLINE).until(() -> frozen.srvr()
                 .contains("Mode: follower"));
         awaitServing();
+    }
+
+    /** Returns the leader's ordinal. */
+    public int awaitLeader() {
+        return awaitLeaderOtherThan(-1);
     }
 
     private int awaitLeaderOtherThan(int former) {

@@ -17,6 +17,7 @@ import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.StopRequest;
 import java.nio.file.Files;
@@ -27,10 +28,14 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Finds out at a member's start whether it takes part in an adoption, and says what it does there. */
+/**
+ * Finds out at a member's start whether it takes part in an adoption, and says what it does there.
+ *
+ * <p>Only the member's main thread changes {@code adoption}, and only before the server starts. Any thread may read it.
+ */
 public final class AdoptionStart {
     private static final String REQUEST = "adopt"; // a key of the ConfigMap, there while the chart's value is true
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final MemberSettings settings;
     private final CurrentStatus status;
@@ -40,18 +45,12 @@ public final class AdoptionStart {
     private final RandomGenerator random;
     private volatile Optional<MemberAdoption> adoption = Optional.empty();
 
-    public AdoptionStart(
-            MemberSettings settings,
-            CurrentStatus status,
-            StopRequest stop,
-            Supplier<Topology> topology,
-            PeerQuestions questions,
-            RandomGenerator random) {
-        this.settings = settings;
-        this.status = status;
-        this.stop = stop;
-        this.topology = topology;
-        this.questions = questions;
+    public AdoptionStart(MemberContext context, RandomGenerator random) {
+        this.settings = context.settings();
+        this.status = context.status();
+        this.stop = context.stop();
+        this.topology = context.topology();
+        this.questions = context.questions();
         this.random = random;
     }
 
@@ -105,7 +104,7 @@ public final class AdoptionStart {
                 adoption = Optional.empty();
                 return;
             }
-            stop.pause(LOOK);
+            stop.pause(POLL_INTERVAL);
         }
     }
 

@@ -25,6 +25,7 @@ import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.status.CurrentStatus;
+import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.StopRequest;
 import java.time.Duration;
@@ -45,10 +46,10 @@ public final class InitialConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(InitialConfiguration.class);
 
-    private static final Duration FIRST_QUESTIONS = Duration.ofMillis(100); // members of one install start together
-    private static final Duration LATER_QUESTIONS = Duration.ofSeconds(1);
+    private static final Duration SHORT_INTERVAL = Duration.ofMillis(100); // members of one install start together
+    private static final Duration LONG_INTERVAL = Duration.ofSeconds(1);
     private static final SameEnsembleDecision NO_DATA = new Start("the volume holds no data");
-    private static final int QUICK_QUESTIONS = 100; // at the short interval: ten seconds
+    private static final int MAX_QUICK_POLLS = 100; // at the short interval: ten seconds
 
     private final MemberIdentity self;
     private final MemberDisk disk;
@@ -57,19 +58,13 @@ public final class InitialConfiguration {
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
 
-    public InitialConfiguration(
-            MemberIdentity self,
-            MemberDisk disk,
-            CurrentStatus status,
-            StopRequest stop,
-            Supplier<Topology> topology,
-            PeerQuestions questions) {
-        this.self = self;
+    public InitialConfiguration(MemberContext context, MemberDisk disk) {
+        this.self = context.self();
         this.disk = disk;
-        this.status = status;
-        this.stop = stop;
-        this.topology = topology;
-        this.questions = questions;
+        this.status = context.status();
+        this.stop = context.stop();
+        this.topology = context.topology();
+        this.questions = context.questions();
     }
 
     private boolean mayRestart(DiskFinding found) {
@@ -124,7 +119,7 @@ public final class InitialConfiguration {
                 case SameEnsembleDecision.Wait wait ->
                     status.enter(MemberState.ASKING_PEERS, new Obstacle(wait.cause(), wait.reason()));
             }
-            stop.pause(asked < QUICK_QUESTIONS ? FIRST_QUESTIONS : LATER_QUESTIONS);
+            stop.pause(asked < MAX_QUICK_POLLS ? SHORT_INTERVAL : LONG_INTERVAL);
         }
         return Optional.empty();
     }

@@ -43,7 +43,7 @@ final class ArchitectureTest {
                 .resideInAPackage("io.arkeeper.core..")
                 .should()
                 .dependOnClassesThat()
-                .resideOutsideOfPackages("io.arkeeper.core..", "java..")
+                .resideOutsideOfPackages("io.arkeeper.core..", "java..", "javax.net.ssl")
                 .check(MEMBER);
     }
 
@@ -52,11 +52,18 @@ final class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAPackage("io.arkeeper.core..")
+                .and()
+                .resideOutsideOfPackage("io.arkeeper.core.io")
                 .should()
-                .dependOnClassesThat(
-                        resideInAnyPackage("java.io..", "java.nio..", "java.net..", "java.util.concurrent..")
-                                .and(not(resideInAnyPackage("java.nio.charset")))
-                                .and(not(assignableTo(InputStream.class)))) // certificates are read from one, of bytes
+                .dependOnClassesThat(resideInAnyPackage(
+                                "java.io..",
+                                "java.nio..",
+                                "java.net..",
+                                "java.util.concurrent..",
+                                "javax.net..",
+                                "io.arkeeper.core.io")
+                        .and(not(resideInAnyPackage("java.nio.charset")))
+                        .and(not(assignableTo(InputStream.class)))) // certificates are read from one, of bytes
                 .check(MEMBER);
     }
 

@@ -1,5 +1,6 @@
 package io.arkeeper.bundle.registry;
 
+import io.arkeeper.core.io.TlsSetup;
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -98,11 +98,8 @@ final class Connection implements AutoCloseable {
 
     private static SSLSocket secured(Socket plain, Endpoint endpoint, TrustedCertificates authorities)
             throws IOException {
-        SSLSocket socket = (SSLSocket)
-                authorities.context().getSocketFactory().createSocket(plain, endpoint.host(), endpoint.port(), true);
-        SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
+        SSLSocket socket = TlsSetup.checkingName(
+                authorities.context().getSocketFactory().createSocket(plain, endpoint.host(), endpoint.port(), true));
         try {
             socket.startHandshake();
             return socket;

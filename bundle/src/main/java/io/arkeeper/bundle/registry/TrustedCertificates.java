@@ -1,23 +1,19 @@
 package io.arkeeper.bundle.registry;
 
 import io.arkeeper.bundle.BundleFailure;
-import java.io.ByteArrayInputStream;
+import io.arkeeper.core.io.ForwardingTrust;
+import io.arkeeper.core.io.TlsSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.util.Collection;
+import java.security.cert.X509Certificate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
@@ -27,11 +23,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 public final class TrustedCertificates {
 
-    private final Collection<? extends Certificate> given;
+    private final List<X509Certificate> given;
     private final SystemCertificates system;
     private Optional<SSLContext> context = Optional.empty();
+    private Optional<X509ExtendedTrustManager> manager = Optional.empty();
 
-    private TrustedCertificates(Collection<? extends Certificate> given, SystemCertificates system) {
+    private TrustedCertificates(List<X509Certificate> given, SystemCertificates system) {
         this.given = given;
         this.system = system;
     }
@@ -51,41 +48,25 @@ public final class TrustedCertificates {
 
     private SSLContext made() {
         try {
-            SSLContext made = SSLContext.getInstance("TLS");
-            made.init(null, new TrustManager[] {new LazyTrustManager(this::manager)}, null);
-            return made;
+            // Reading a hundred CAs takes a tenth of a second, so that waits until a certificate must be checked.
+            return TlsSetup.context(new ForwardingTrust(this::manager));
         } catch (GeneralSecurityException e) {
             throw cannot(e);
         }
     }
 
-    private X509ExtendedTrustManager manager() {
+    private synchronized X509ExtendedTrustManager manager() {
         try {
-            KeyStore usual = null; // Java's own
-            Set<Certificate> all = new LinkedHashSet<>(List.of(manager(usual).getAcceptedIssuers()));
-            system.files().forEach(file -> all.addAll(readIfCertificates(file)));
-            all.addAll(given);
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            int count = 0;
-            for (Certificate authority : all) {
-                store.setCertificateEntry("authority-" + count++, authority);
+            if (manager.isEmpty()) {
+                Set<X509Certificate> all = new LinkedHashSet<>(TlsSetup.authoritiesOfJdk());
+                system.files().forEach(file -> all.addAll(readIfCertificates(file)));
+                all.addAll(given);
+                manager = Optional.of(TlsSetup.trust(all));
             }
-            return manager(store);
+            return manager.get();
         } catch (GeneralSecurityException | IOException e) {
             throw cannot(e);
         }
-    }
-
-    private static X509ExtendedTrustManager manager(KeyStore authorities) throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(authorities);
-        for (TrustManager manager : factory.getTrustManagers()) {
-            if (manager instanceof X509ExtendedTrustManager x509) {
-                return x509;
-            }
-        }
-        throw new GeneralSecurityException("no manager for X.509");
     }
 
     private static BundleFailure cannot(Exception e) {
@@ -94,22 +75,17 @@ public final class TrustedCertificates {
     }
 
     /** Ignores files without certificates, because the system's directories may contain any file. */
-    private static Collection<? extends Certificate> readIfCertificates(Path file) {
+    private static List<X509Certificate> readIfCertificates(Path file) {
         try {
-            return certificates(file);
+            return TlsSetup.certificates(Files.readAllBytes(file));
         } catch (CertificateException | IOException e) {
             return List.of();
         }
     }
 
-    private static Collection<? extends Certificate> certificates(Path file) throws CertificateException, IOException {
-        return CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)));
-    }
-
-    private static Collection<? extends Certificate> read(Path file) {
+    private static List<X509Certificate> read(Path file) {
         try {
-            Collection<? extends Certificate> certificates = certificates(file);
+            List<X509Certificate> certificates = TlsSetup.certificates(Files.readAllBytes(file));
             if (certificates.isEmpty()) {
                 throw new CertificateException("no certificate in it");
             }

@@ -2,8 +2,8 @@ package io.arkeeper.bundle.serve;
 
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.io.TlsSetup;
 import io.arkeeper.core.tls.PrivateKeyReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -13,13 +13,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -28,7 +25,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -140,11 +137,7 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
 
     private static List<X509Certificate> chain(Path file) {
         try {
-            List<X509Certificate> chain = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)))
-                    .stream()
-                    .map(X509Certificate.class::cast)
-                    .toList();
+            List<X509Certificate> chain = TlsSetup.certificates(Files.readAllBytes(file));
             if (chain.isEmpty()) {
                 throw new CertificateException("no certificate in it");
             }
@@ -187,14 +180,8 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
 
     private static SSLContext context(List<X509Certificate> chain, PrivateKey key) {
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            char[] inMemoryOnly = new char[0];
-            store.setKeyEntry("server", key, inMemoryOnly, chain.toArray(Certificate[]::new));
-            KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            managers.init(store, inMemoryOnly);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(managers.getKeyManagers(), null, null);
+            context.init(new KeyManager[] {TlsSetup.keys(key, chain)}, null, null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new BundleFailure(

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.adopt.OldCredentials;
+import io.arkeeper.core.io.TlsSetup;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -15,9 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.apache.zookeeper.util.PemReader;
 
 /** TLS with the old ensemble's own key store and trust store. */
@@ -31,10 +30,7 @@ final class OldTls {
         try {
             KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
             keys.init(load(tls.keys(), true), tls.keys().password().toCharArray());
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(load(tls.trust(), false));
-            context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            context = TlsSetup.context(TlsSetup.trust(load(tls.trust(), false)), keys.getKeyManagers());
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new InvalidSetting(
                     "the old key store or trust store cannot be read (" + e.getMessage()
@@ -72,9 +68,7 @@ final class OldTls {
         SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(connected, host, connected.getPort(), true);
         if (checksNames) {
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
+            TlsSetup.checkingName(socket);
         }
         socket.startHandshake();
         return socket;

@@ -3,7 +3,7 @@ package io.arkeeper.member.kubernetes;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
+import io.arkeeper.core.io.TlsSetup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,17 +15,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpException;
@@ -196,7 +191,10 @@ public final class ApiServer {
     private SSLSocketFactory sockets(String authorities) throws IOException, GeneralSecurityException {
         Trust known = trust;
         if (!known.authorities().equals(authorities)) {
-            known = new Trust(authorities, trusting(authorities).getSocketFactory());
+            known = new Trust(
+                    authorities,
+                    TlsSetup.context(TlsSetup.trust(TlsSetup.certificates(authorities.getBytes(US_ASCII))))
+                            .getSocketFactory());
             trust = known;
         }
         return known.sockets();
@@ -220,20 +218,5 @@ public final class ApiServer {
                 refusal.readNBytes(LARGEST_OBJECT);
             }
         }
-    }
-
-    private static SSLContext trusting(String authorities) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        int number = 0;
-        for (Certificate certificate : CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(authorities.getBytes(US_ASCII)))) {
-            store.setCertificateEntry("authority-" + number++, certificate);
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
     }
 }

@@ -1,12 +1,11 @@
 package io.arkeeper.member.tls;
 
+import io.arkeeper.core.io.TlsSetup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
@@ -15,52 +14,42 @@ import javax.net.ssl.SSLSocketFactory;
  */
 final class NameCheckingSockets extends SSLSocketFactory {
 
-    private static final String BY_NAME = "HTTPS"; // the algorithm of RFC 2818
-
     private final Supplier<SSLSocketFactory> newest;
 
     NameCheckingSockets(Supplier<SSLSocketFactory> newest) {
         this.newest = newest;
     }
 
-    private static Socket checking(Socket socket) {
-        SSLSocket calling = (SSLSocket) socket;
-        SSLParameters parameters = calling.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm(BY_NAME);
-        calling.setSSLParameters(parameters);
-        return calling;
-    }
-
     @Override
     public Socket createSocket() throws IOException {
-        return checking(newest.get().createSocket());
+        return TlsSetup.checkingName(newest.get().createSocket());
     }
 
     @Override
     public Socket createSocket(String host, int port) throws IOException {
-        return checking(newest.get().createSocket(host, port));
+        return TlsSetup.checkingName(newest.get().createSocket(host, port));
     }
 
     @Override
     public Socket createSocket(String host, int port, InetAddress from, int fromPort) throws IOException {
-        return checking(newest.get().createSocket(host, port, from, fromPort));
+        return TlsSetup.checkingName(newest.get().createSocket(host, port, from, fromPort));
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port) throws IOException {
-        return checking(newest.get().createSocket(host, port));
+        return TlsSetup.checkingName(newest.get().createSocket(host, port));
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress from, int fromPort) throws IOException {
-        return checking(newest.get().createSocket(host, port, from, fromPort));
+        return TlsSetup.checkingName(newest.get().createSocket(host, port, from, fromPort));
     }
 
     /** A caller that names the host compares; without a name it is a connection that was accepted. */
     @Override
     public Socket createSocket(Socket socket, String host, int port, boolean autoClose) throws IOException {
         Socket layered = newest.get().createSocket(socket, host, port, autoClose);
-        return host == null ? layered : checking(layered);
+        return host == null ? layered : TlsSetup.checkingName(layered);
     }
 
     @Override

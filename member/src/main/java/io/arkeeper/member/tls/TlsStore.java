@@ -1,6 +1,7 @@
 package io.arkeeper.member.tls;
 
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.io.ForwardingTrust;
 import io.arkeeper.core.tls.CertificateNames;
 import io.arkeeper.core.tls.TlsMaterial;
 import java.security.cert.X509Certificate;
@@ -30,7 +31,7 @@ public final class TlsStore {
     private final SSLContext members;
     private final SSLContext clients;
     private final X509ExtendedTrustManager trust =
-            new RotatingTrust(() -> current().trust());
+            new ForwardingTrust(() -> current().trust());
     private volatile TlsContexts current;
     private volatile Optional<String> problem = Optional.empty();
     private final AtomicLong adopted = new AtomicLong();

@@ -3,6 +3,7 @@ package io.arkeeper.cli.kube.client;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.io.TlsSetup;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -187,9 +187,7 @@ final class ApiRelay implements AutoCloseable {
     private Socket encrypted(Socket plain, URI next) throws IOException {
         SSLSocket socket = (SSLSocket) tls.createSocket(plain, next.getHost(), port(next), true);
         if (checksNames) {
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
+            TlsSetup.checkingName(socket);
         }
         socket.startHandshake();
         return socket;

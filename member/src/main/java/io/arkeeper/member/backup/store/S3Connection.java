@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup.store;
 
+import io.arkeeper.core.io.TlsSetup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -67,10 +67,7 @@ final class S3Connection implements AutoCloseable {
     }
 
     private SSLSocket secured(String host, int port, SSLContext tls) throws IOException {
-        SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(streams, host, port, true);
-        SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
+        SSLSocket socket = TlsSetup.checkingName(tls.getSocketFactory().createSocket(streams, host, port, true));
         socket.setSoTimeout(MILLIS_TO_CONNECT);
         socket.startHandshake();
         return socket;

@@ -2,20 +2,16 @@ package io.arkeeper.member.backup.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
+import io.arkeeper.core.io.TlsSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 
 /**
  * The CAs that an S3 server's certificate may come from.
@@ -29,33 +25,19 @@ record S3Trust(Path system) {
 
     /** @param given the Secret's {@code ca.crt}, which replaces the public CAs unless it is empty */
     SSLContext context(String given) throws IOException, GeneralSecurityException {
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        for (Certificate authority : given.isEmpty() ? publicAuthorities() : parse(given.getBytes(UTF_8))) {
-            trusted.setCertificateEntry("ca-" + trusted.size(), authority);
-        }
-        if (trusted.size() == 0) {
+        List<X509Certificate> trusted =
+                given.isEmpty() ? publicAuthorities() : TlsSetup.certificates(given.getBytes(UTF_8));
+        if (trusted.isEmpty()) {
             throw new CertificateException("no certificate");
         }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(trusted);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
+        return TlsSetup.context(TlsSetup.trust(trusted));
     }
 
-    private List<Certificate> publicAuthorities() throws IOException, GeneralSecurityException {
-        TrustManagerFactory ofJdk = TrustManagerFactory.getInstance("PKIX");
-        ofJdk.init((KeyStore) null);
-        List<Certificate> all =
-                new ArrayList<>(List.of(((X509TrustManager) ofJdk.getTrustManagers()[0]).getAcceptedIssuers()));
+    private List<X509Certificate> publicAuthorities() throws IOException, GeneralSecurityException {
+        List<X509Certificate> all = new ArrayList<>(TlsSetup.authoritiesOfJdk());
         if (Files.isReadable(system)) {
-            all.addAll(parse(Files.readAllBytes(system)));
+            all.addAll(TlsSetup.certificates(Files.readAllBytes(system)));
         }
         return all;
-    }
-
-    private static List<Certificate> parse(byte[] pem) throws CertificateException {
-        return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem)));
     }
 }

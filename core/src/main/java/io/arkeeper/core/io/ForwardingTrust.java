@@ -1,4 +1,4 @@
-package io.arkeeper.member.tls;
+package io.arkeeper.core.io;
 
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -7,47 +7,47 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts the CAs of the newest certificates. */
-final class RotatingTrust extends X509ExtendedTrustManager {
+/** Asks for the trust manager at each check, so that the CAs can be read late or be replaced. */
+public final class ForwardingTrust extends X509ExtendedTrustManager {
 
-    private final Supplier<X509ExtendedTrustManager> newest;
+    private final Supplier<X509ExtendedTrustManager> current;
 
-    RotatingTrust(Supplier<X509ExtendedTrustManager> newest) {
-        this.newest = newest;
+    public ForwardingTrust(Supplier<X509ExtendedTrustManager> current) {
+        this.current = current;
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        newest.get().checkClientTrusted(chain, type, socket);
+        current.get().checkClientTrusted(chain, type, socket);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        newest.get().checkClientTrusted(chain, type, engine);
+        current.get().checkClientTrusted(chain, type, engine);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        newest.get().checkClientTrusted(chain, type);
+        current.get().checkClientTrusted(chain, type);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        newest.get().checkServerTrusted(chain, type, socket);
+        current.get().checkServerTrusted(chain, type, socket);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        newest.get().checkServerTrusted(chain, type, engine);
+        current.get().checkServerTrusted(chain, type, engine);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        newest.get().checkServerTrusted(chain, type);
+        current.get().checkServerTrusted(chain, type);
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return newest.get().getAcceptedIssuers();
+        return current.get().getAcceptedIssuers();
     }
 }

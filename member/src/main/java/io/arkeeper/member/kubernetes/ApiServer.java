@@ -4,28 +4,21 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.io.TlsSetup;
+import io.arkeeper.member.net.HttpConnection;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
-import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.HttpException;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
@@ -39,14 +32,19 @@ public final class ApiServer {
 
     private static final String MOUNTED = "/var/run/secrets/kubernetes.io/serviceaccount";
     private static final int TIMEOUT_MILLIS = 2_000;
-    private static final int LARGEST_OBJECT = 1 << 20; // bytes; the API's own limit is 1.5 MiB for any object
+    private static final Duration MAX_IDLE = Duration.ofSeconds(5); // firewalls forget connections silently
+    private static final int MAX_OBJECT_BYTES = 1 << 20; // the API's own limit is 1.5 MiB for any object
 
     private final Optional<URI> address;
     private final Path serviceAccount;
-    private volatile Trust trust = new Trust("", null);
+    private final AtomicReference<Idle> idle = new AtomicReference<>();
+    private volatile Trust trust = new Trust("", Optional.empty());
 
     /** The socket factory for CA certificates in PEM. */
-    private record Trust(String authorities, SSLSocketFactory sockets) {}
+    private record Trust(String authorities, Optional<SSLSocketFactory> sockets) {}
+
+    /** The connection that is kept for the next request. */
+    private record Idle(HttpConnection connection, Trust trust, long sinceNanos) {}
 
     /**
      * @param address where the API answers; empty outside a cluster
@@ -93,130 +91,87 @@ public final class ApiServer {
     }
 
     Reply get(String path) throws Silence {
-        return ask("GET", path, Optional.empty());
+        return ask(new BasicClassicHttpRequest("GET", path));
     }
 
     Reply post(String path, String json) throws Silence {
-        return ask("POST", path, Optional.of(json));
+        return ask(withBody("POST", path, "application/json", json));
     }
 
-    /** A strategic merge patch, on a connection of its own: {@link HttpURLConnection} refuses this method. */
+    /** A strategic merge patch. */
     Reply patch(String path, String json) throws Silence {
-        URI uri = uri(path);
+        return ask(withBody("PATCH", path, "application/strategic-merge-patch+json", json));
+    }
+
+    private static ClassicHttpRequest withBody(String method, String path, String type, String json) {
         byte[] body = json.getBytes(UTF_8);
-        try (Socket socket = new Socket(Proxy.NO_PROXY);
-                DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(Http1Config.DEFAULT)) {
-            ClassicHttpRequest request = new BasicClassicHttpRequest("PATCH", uri.getRawPath());
-            request.setHeader("Host", uri.getRawAuthority());
-            request.setHeader("Authorization", "Bearer " + token());
-            request.setHeader("Accept", "application/json");
-            request.setHeader("Content-Type", "application/strategic-merge-patch+json");
-            request.setHeader("Content-Length", body.length);
-            request.setEntity(new ByteArrayEntity(body, null));
-            connection.bind(connect(socket, uri));
-            connection.sendRequestHeader(request);
-            connection.sendRequestEntity(request);
-            connection.flush();
-            ClassicHttpResponse response = connection.receiveResponseHeader();
-            connection.receiveResponseEntity(response);
-            return new Reply(
-                    response.getCode(),
-                    response.getCode() / 100 == 2 && response.getEntity() != null
-                            ? new String(response.getEntity().getContent().readNBytes(LARGEST_OBJECT), UTF_8)
-                            : "");
-        } catch (IOException | GeneralSecurityException | HttpException e) {
-            throw new Silence("Kubernetes' API does not answer: " + e, true);
-        }
+        ClassicHttpRequest request = new BasicClassicHttpRequest(method, path);
+        request.setHeader("Content-Type", type);
+        request.setHeader("Content-Length", body.length);
+        request.setEntity(new ByteArrayEntity(body, null));
+        return request;
     }
 
-    private Socket connect(Socket socket, URI uri) throws IOException, GeneralSecurityException {
-        socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), TIMEOUT_MILLIS);
-        socket.setSoTimeout(TIMEOUT_MILLIS);
-        socket.setTcpNoDelay(true);
-        if (!uri.getScheme().equals("https")) {
-            return socket;
-        }
-        SSLSocket secure = (SSLSocket) sockets(Files.readString(serviceAccount.resolve("ca.crt")))
-                .createSocket(socket, uri.getHost(), uri.getPort(), true);
-        SSLParameters parameters = secure.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        secure.setSSLParameters(parameters);
-        return secure;
-    }
-
-    private URI uri(String path) throws Silence {
-        return address.orElseThrow(() -> new Silence("this process runs in no Kubernetes pod", false))
-                .resolve(path);
-    }
-
-    private String token() throws Silence, IOException {
+    /** Takes a few seconds at most. */
+    private Reply ask(ClassicHttpRequest request) throws Silence {
+        URI api = address.orElseThrow(() -> new Silence("this process runs in no Kubernetes pod", false));
         Path token = serviceAccount.resolve("token");
         if (!Files.exists(token)) {
             throw new Silence("no service account token is mounted", false);
         }
-        return Files.readString(token).strip();
-    }
-
-    /** Takes a few seconds at most. */
-    private Reply ask(String method, String path, Optional<String> json) throws Silence {
         try {
-            HttpURLConnection connection = open(uri(path), token());
-            connection.setRequestMethod(method);
-            if (json.isPresent()) {
-                connection.setDoOutput(true);
-                connection.setRequestProperty("Content-Type", "application/json");
-                try (OutputStream out = connection.getOutputStream()) {
-                    out.write(json.get().getBytes(UTF_8));
-                }
-            }
-            return reply(connection);
+            request.setHeader("Host", api.getRawAuthority());
+            request.setHeader(
+                    "Authorization", "Bearer " + Files.readString(token).strip());
+            request.setHeader("Accept", "application/json");
+            return send(request, api, api.getScheme().equals("https") ? currentTrust() : trust);
         } catch (IOException | GeneralSecurityException e) {
             throw new Silence("Kubernetes' API does not answer: " + e, true);
         }
     }
 
-    private HttpURLConnection open(URI uri, String token) throws IOException, GeneralSecurityException {
-        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        connection.setUseCaches(false);
-        connection.setRequestProperty("Authorization", "Bearer " + token);
-        connection.setRequestProperty("Accept", "application/json");
-        if (connection instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(sockets(Files.readString(serviceAccount.resolve("ca.crt"))));
-        }
-        return connection;
-    }
-
-    private SSLSocketFactory sockets(String authorities) throws IOException, GeneralSecurityException {
-        Trust known = trust;
-        if (!known.authorities().equals(authorities)) {
-            known = new Trust(
-                    authorities,
-                    TlsSetup.context(TlsSetup.trust(TlsSetup.certificates(authorities.getBytes(US_ASCII))))
-                            .getSocketFactory());
-            trust = known;
-        }
-        return known.sockets();
-    }
-
-    private static Reply reply(HttpURLConnection connection) throws IOException {
-        int status = connection.getResponseCode();
-        if (status / 100 != 2) {
-            readToItsEnd(connection.getErrorStream());
-            return new Reply(status, "");
-        }
-        try (InputStream in = connection.getInputStream()) {
-            return new Reply(status, new String(in.readNBytes(LARGEST_OBJECT), UTF_8));
-        }
-    }
-
-    /** Only then is the connection used again; otherwise it stays open until it is garbage-collected. */
-    private static void readToItsEnd(InputStream refusal) throws IOException {
-        if (refusal != null) {
-            try (refusal) {
-                refusal.readNBytes(LARGEST_OBJECT);
+    private Reply send(ClassicHttpRequest request, URI api, Trust current) throws IOException {
+        Idle kept = idle.getAndSet(null);
+        if (kept != null
+                && kept.trust().equals(current)
+                && System.nanoTime() - kept.sinceNanos() < MAX_IDLE.toNanos()) {
+            try {
+                return exchange(request, kept.connection(), current);
+            } catch (SocketTimeoutException e) {
+                throw e; // a second attempt would double the wait
+            } catch (IOException e) {
+                // The server has closed the idle connection, so the request goes over a new one.
             }
         }
+        close(kept);
+        InetSocketAddress server = new InetSocketAddress(api.getHost(), api.getPort());
+        return exchange(
+                request, new HttpConnection(server, current.sockets(), TIMEOUT_MILLIS, TIMEOUT_MILLIS), current);
+    }
+
+    private Reply exchange(ClassicHttpRequest request, HttpConnection connection, Trust current) throws IOException {
+        HttpConnection.Response response = connection.exchange(request, MAX_OBJECT_BYTES);
+        if (connection.isOpen()) {
+            close(idle.getAndSet(new Idle(connection, current, System.nanoTime())));
+        }
+        return new Reply(response.status(), response.status() / 100 == 2 ? response.body() : "");
+    }
+
+    private static void close(Idle kept) {
+        if (kept != null) {
+            kept.connection().close();
+        }
+    }
+
+    private Trust currentTrust() throws IOException, GeneralSecurityException {
+        String authorities = Files.readString(serviceAccount.resolve("ca.crt"));
+        Trust known = trust;
+        if (!known.authorities().equals(authorities) || known.sockets().isEmpty()) {
+            SSLContext context =
+                    TlsSetup.context(TlsSetup.trust(TlsSetup.certificates(authorities.getBytes(US_ASCII))));
+            known = new Trust(authorities, Optional.of(context.getSocketFactory()));
+            trust = known;
+        }
+        return known;
     }
 }

@@ -1,14 +1,13 @@
 package io.arkeeper.member.peers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.member.net.HttpConnection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.util.Optional;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /**
  * Asks at {@link MemberAddress#PATH} which member answers. Each question has a connection of its own, because a Service
@@ -18,25 +17,19 @@ record AddressQuestion(MemberIdentity self, int port) implements PeerLocator.Que
 
     private static final int CONNECT_MILLIS = 1_000;
     private static final int READ_MILLIS = 2_000;
-    private static final int LONGEST_ANSWER = 2_048; // bytes, with the headers
+    private static final int MAX_ANSWER_BYTES = 2_048;
 
     @Override
     public Optional<MemberAddress> ask(String host, InetAddress address, Optional<MemberAddress> caller)
             throws IOException {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
-            socket.setSoTimeout(READ_MILLIS);
-            String target =
-                    MemberAddress.PATH + caller.map(own -> "?" + own.query()).orElse("");
-            socket.getOutputStream()
-                    .write("GET %s HTTP/1.1\r\nHost: %s:%d\r\nConnection: close\r\n\r\n"
-                            .formatted(target, host, port)
-                            .getBytes(UTF_8));
-            String[] answer =
-                    new String(socket.getInputStream().readNBytes(LONGEST_ANSWER), UTF_8).split("\r\n\r\n", 2);
-            return answer.length == 2 && answer[0].startsWith("HTTP/1.1 200")
-                    ? MemberAddress.ofJson(answer[1], self)
-                    : Optional.empty();
+        ClassicHttpRequest request = new BasicClassicHttpRequest(
+                "GET", MemberAddress.PATH + caller.map(own -> "?" + own.query()).orElse(""));
+        request.setHeader("Host", host + ":" + port);
+        request.setHeader("Connection", "close");
+        try (HttpConnection connection = new HttpConnection(
+                new InetSocketAddress(address, port), Optional.empty(), CONNECT_MILLIS, READ_MILLIS)) {
+            HttpConnection.Response answer = connection.exchange(request, MAX_ANSWER_BYTES);
+            return answer.status() == 200 ? MemberAddress.ofJson(answer.body(), self) : Optional.empty();
         }
     }
 }

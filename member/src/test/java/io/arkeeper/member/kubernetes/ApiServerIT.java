@@ -37,11 +37,11 @@ final class ApiServerIT {
     }
 
     private HttpsServer start(TestAuthority authority) throws IOException {
-        return start(authority, InetAddress.getLoopbackAddress(), "localhost");
+        return start(authority, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "localhost");
     }
 
-    private HttpsServer start(TestAuthority authority, InetAddress address, String name) throws IOException {
-        HttpsServer server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
+    private HttpsServer start(TestAuthority authority, InetSocketAddress address, String name) throws IOException {
+        HttpsServer server = HttpsServer.create(address, 0);
         server.setHttpsConfigurator(new HttpsConfigurator(authority.context(authority.issueForServers(name))));
         server.createContext("/", exchange -> {
             connections.add(exchange.getRemoteAddress().getPort());
@@ -82,7 +82,7 @@ final class ApiServerIT {
     void anApiAtAnIpv6Address_isTrustedByThatAddress() throws Exception {
         TestAuthority authority = new TestAuthority("cluster");
         mount(authority);
-        HttpsServer server = start(authority, InetAddress.ofLiteral("::1"), "::1");
+        HttpsServer server = start(authority, new InetSocketAddress(InetAddress.ofLiteral("::1"), 0), "::1");
         try {
             ApiServer api = ApiServer.of(Map.of(
                     "KUBERNETES_SERVICE_HOST",
@@ -138,6 +138,23 @@ final class ApiServerIT {
         } finally {
             old.stop(0);
             renewed.stop(0);
+        }
+    }
+
+    @Test
+    void aRequestGoesOverANewConnectionIfTheServerHasClosedTheKeptOne() throws Exception {
+        TestAuthority authority = new TestAuthority("cluster");
+        mount(authority);
+        HttpsServer before = start(authority);
+        InetSocketAddress address = before.getAddress();
+        ApiServer api = api(before);
+        assertThat(api.get(PATH).status()).isEqualTo(200);
+        before.stop(0);
+        HttpsServer after = start(authority, address, "localhost");
+        try {
+            assertThat(api.patch(PATH, "{}")).isEqualTo(new ApiServer.Reply(200, "{}"));
+        } finally {
+            after.stop(0);
         }
     }
 }

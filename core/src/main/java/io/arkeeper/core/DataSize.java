@@ -17,4 +17,9 @@ public record DataSize(long bytes) {
         }
         return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", amount, units[unit]);
     }
+
+    /** Always in MiB, so that the sizes of one list or sentence can be compared: {@code 2048.0 MiB}. */
+    public static String mebibytes(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
+    }
 }

@@ -5,12 +5,12 @@ import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.oci.LayoutWriter;
 import io.arkeeper.bundle.trust.Signer;
 import io.arkeeper.bundle.trust.Verifier;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -187,11 +187,7 @@ public final class BundleWriter {
             throw new BundleFailure(
                     BundleFailure.Kind.STORAGE,
                     "%s needs %s, %s has room for %s; free some space or choose another directory"
-                            .formatted(what, mebibytes(needed), folder, mebibytes(usable)));
+                            .formatted(what, DataSize.mebibytes(needed), folder, DataSize.mebibytes(usable)));
         }
-    }
-
-    private static String mebibytes(long bytes) {
-        return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
     }
 }

@@ -3,7 +3,7 @@ package io.arkeeper.cli.bundle;
 import io.arkeeper.bundle.archive.BundleFile;
 import io.arkeeper.bundle.archive.BundleWriter;
 import io.arkeeper.bundle.trust.Verifier;
-import io.arkeeper.cli.image.ImageLines;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ final class BundleApplyCommand implements Callable<Integer> {
             out.printf(
                     "%s, %s, Arkeeper %s; %s%n",
                     output,
-                    ImageLines.mebibytes(Files.size(output)),
+                    DataSize.mebibytes(Files.size(output)),
                     change.version(),
                     verifier.map(known -> "signed with the key in " + known)
                             .orElse("no signature was checked, give --key"));

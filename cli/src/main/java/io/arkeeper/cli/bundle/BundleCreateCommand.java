@@ -11,6 +11,7 @@ import io.arkeeper.bundle.trust.Signer;
 import io.arkeeper.cli.image.FetchedBase;
 import io.arkeeper.cli.image.ImageLines;
 import io.arkeeper.cli.image.ImageOptions;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -89,7 +90,7 @@ final class BundleCreateCommand implements Callable<Integer> {
         } else {
             build(writer, file, out);
         }
-        out.printf("%s, %s%n", file, ImageLines.mebibytes(Files.size(file)));
+        out.printf("%s, %s%n", file, DataSize.mebibytes(Files.size(file)));
         out.flush();
         return 0;
     }

@@ -7,8 +7,8 @@ import io.arkeeper.bundle.archive.BundleSummary;
 import io.arkeeper.bundle.archive.PartKind;
 import io.arkeeper.bundle.oci.JsonWriter;
 import io.arkeeper.bundle.sbom.Component;
-import io.arkeeper.cli.image.ImageLines;
 import io.arkeeper.cli.text.TextTable;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -103,7 +103,7 @@ final class BundleInspectCommand implements Callable<Integer> {
                 .forEach(part -> parts.row(List.of(
                         part.kind().toString(),
                         part.name(),
-                        ImageLines.mebibytes(part.bytes()),
+                        DataSize.mebibytes(part.bytes()),
                         part.digest().toString())));
         text.append("%n%s".formatted(parts));
         TextTable layers = new TextTable(List.of("PLATFORM", "LAYER", "SIZE", "DIGEST"));
@@ -111,7 +111,7 @@ final class BundleInspectCommand implements Callable<Integer> {
                 .forEach(layer -> layers.row(List.of(
                         image.platform().toString(),
                         layer.name(),
-                        ImageLines.mebibytes(layer.bytes()),
+                        DataSize.mebibytes(layer.bytes()),
                         layer.digest().toString()))));
         text.append("%n%s".formatted(layers));
         TextTable components = new TextTable(List.of("COMPONENT", "VERSION", "IN", "LICENCE"));

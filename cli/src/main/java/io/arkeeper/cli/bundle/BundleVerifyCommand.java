@@ -3,7 +3,7 @@ package io.arkeeper.cli.bundle;
 import io.arkeeper.bundle.archive.BundleFile;
 import io.arkeeper.bundle.archive.BundleVerifier;
 import io.arkeeper.bundle.trust.Verifier;
-import io.arkeeper.cli.image.ImageLines;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class BundleVerifyCommand implements Callable<Integer> {
             BundleVerifier.Report report = verify(bundle, verifier);
             out.printf(
                     "%s: Arkeeper %s, %d blobs, %s: all match the lock%n",
-                    file, bundle.version(), report.blobs(), ImageLines.mebibytes(report.bytes()));
+                    file, bundle.version(), report.blobs(), DataSize.mebibytes(report.bytes()));
             if (verifier.isPresent()) {
                 out.printf("signed with the key in %s: %s%n", verifier.get(), String.join(", ", report.signed()));
             } else {

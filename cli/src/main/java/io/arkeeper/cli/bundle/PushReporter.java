@@ -3,6 +3,7 @@ package io.arkeeper.cli.bundle;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.oci.JsonWriter;
 import io.arkeeper.bundle.registry.PushListener.How;
+import io.arkeeper.core.DataSize;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -121,16 +122,25 @@ interface PushReporter {
     static String line(PushProgress.Position position) {
         StringBuilder line = new StringBuilder("%s of %s, %d %%"
                 .formatted(
-                        Amount.of(position.done()),
-                        Amount.of(position.total()),
+                        new DataSize(position.done()),
+                        new DataSize(position.total()),
                         position.total() == 0 ? 100 : position.done() * 100 / position.total()));
         position.bytesPerSecond()
-                .ifPresent(rate -> line.append(", ").append(Amount.of(rate)).append("/s"));
+                .ifPresent(rate -> line.append(", ").append(new DataSize(rate)).append("/s"));
         if (position.done() < position.total()) {
             position.secondsLeft()
-                    .ifPresent(left ->
-                            line.append(", ").append(Amount.ofTime(left)).append(" left"));
+                    .ifPresent(left -> line.append(", ").append(time(left)).append(" left"));
         }
         return line.toString();
+    }
+
+    /** A duration for people: 8 s, 2 min 5 s, 1 h 10 min. */
+    static String time(long seconds) {
+        if (seconds < 60) {
+            return seconds + " s";
+        }
+        return seconds < 3600
+                ? "%d min %d s".formatted(seconds / 60, seconds % 60)
+                : "%d h %d min".formatted(seconds / 3600, seconds % 3600 / 60);
     }
 }

@@ -6,6 +6,7 @@ import io.arkeeper.bundle.registry.RegistryAddress;
 import io.arkeeper.bundle.registry.RegistryValues;
 import io.arkeeper.bundle.relocation.Artifact;
 import io.arkeeper.bundle.relocation.PushableContent;
+import io.arkeeper.core.DataSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,8 @@ record PushResult(
             lines.add("signatures: " + content.signatures().size());
         }
         lines.add("sent %s, %s existed already, %s were mounted; the registry has everything, compared by digest"
-                .formatted(Amount.of(report.sent()), Amount.of(report.present()), Amount.of(report.mounted())));
+                .formatted(
+                        new DataSize(report.sent()), new DataSize(report.present()), new DataSize(report.mounted())));
         lines.add("values: " + values);
         lines.add("Next: " + helm(plainHttp, caFile));
         return lines;

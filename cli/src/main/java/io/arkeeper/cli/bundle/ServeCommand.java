@@ -9,6 +9,7 @@ import io.arkeeper.bundle.serve.ServeListener;
 import io.arkeeper.bundle.serve.ServerTls;
 import io.arkeeper.bundle.serve.TokenCheck;
 import io.arkeeper.cli.command.StopSignal;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -158,7 +159,7 @@ final class ServeCommand implements Callable<Integer> {
                             method,
                             path.replaceAll("\\p{Cntrl}", "?"),
                             status,
-                            Amount.of(bytes),
+                            new DataSize(bytes),
                             whole ? "" : " (cut off)");
                     out.flush();
                 }

@@ -7,6 +7,7 @@ import io.arkeeper.bundle.image.ImageBuilder;
 import io.arkeeper.bundle.image.ImageRequest;
 import io.arkeeper.bundle.image.ImageResult;
 import io.arkeeper.bundle.image.ImageResult.PlatformImage;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ final class ImageBuildCommand implements Callable<Integer> {
         for (PlatformImage image : result.images()) {
             out.printf(
                     "%s: %s compressed, Java %s%n",
-                    image.platform(), ImageLines.mebibytes(image.compressedBytes()), image.javaVersion());
+                    image.platform(), DataSize.mebibytes(image.compressedBytes()), image.javaVersion());
         }
         out.printf("in %s%n", result.file());
         out.flush();

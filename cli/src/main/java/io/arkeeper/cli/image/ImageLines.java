@@ -3,8 +3,8 @@ package io.arkeeper.cli.image;
 import io.arkeeper.bundle.image.ImageProgress;
 import io.arkeeper.bundle.image.Layer;
 import io.arkeeper.bundle.oci.Platform;
+import io.arkeeper.core.DataSize;
 import java.io.PrintWriter;
-import java.util.Locale;
 
 /** Prints a line for each step and each layer. */
 public record ImageLines(PrintWriter out) implements ImageProgress {
@@ -21,7 +21,7 @@ public record ImageLines(PrintWriter out) implements ImageProgress {
                 "%s: layer %s, %s, %s%s%n",
                 platform,
                 layer.name(),
-                mebibytes(layer.descriptor().size()),
+                DataSize.mebibytes(layer.descriptor().size()),
                 layer.descriptor().digest(),
                 layer.reproducible() ? "" : " (differs from build to build)");
         out.flush();
@@ -31,10 +31,5 @@ public record ImageLines(PrintWriter out) implements ImageProgress {
     public void warn(String warning) {
         out.println("warning: " + warning);
         out.flush();
-    }
-
-    /** Formats a size for people. */
-    public static String mebibytes(long bytes) {
-        return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.registry.PushListener.How;
+import io.arkeeper.core.DataSize;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -82,12 +83,12 @@ final class PushProgressTest {
 
     @Test
     void amountsAsPeopleReadThem() {
-        assertThat(Amount.of(0)).isEqualTo("0 B");
-        assertThat(Amount.of(1023)).isEqualTo("1023 B");
-        assertThat(Amount.of(1536)).isEqualTo("1.5 KiB");
-        assertThat(Amount.of(3L << 30)).isEqualTo("3.0 GiB");
-        assertThat(Amount.ofTime(59)).isEqualTo("59 s");
-        assertThat(Amount.ofTime(125)).isEqualTo("2 min 5 s");
-        assertThat(Amount.ofTime(4200)).isEqualTo("1 h 10 min");
+        assertThat(new DataSize(0)).hasToString("0 B");
+        assertThat(new DataSize(1023)).hasToString("1023 B");
+        assertThat(new DataSize(1536)).hasToString("1.5 KiB");
+        assertThat(new DataSize(3L << 30)).hasToString("3.0 GiB");
+        assertThat(PushReporter.time(59)).isEqualTo("59 s");
+        assertThat(PushReporter.time(125)).isEqualTo("2 min 5 s");
+        assertThat(PushReporter.time(4200)).isEqualTo("1 h 10 min");
     }
 }

@@ -1,7 +1,8 @@
 package io.arkeeper.core.disk;
 
+import static io.arkeeper.core.DataSize.mebibytes;
+
 import io.arkeeper.core.Verdict;
-import java.util.Locale;
 
 /**
  * The free space of a volume, and what follows from it.
@@ -16,7 +17,6 @@ public record DiskSpace(String volume, long freeBytes, long totalBytes) {
     private static final long MOST_RESERVED = 64L << 20; // bytes: what ZooKeeper allots to a transaction log at once
     private static final int RESERVED_SHARE = 20; // a twentieth of small volumes
     private static final int LOW_SHARE = 10;
-    private static final double MIB = 1 << 20;
 
     /** Bytes that stay free while the member runs, so that it can still be started and repaired. */
     public long reserve() {
@@ -44,21 +44,17 @@ public record DiskSpace(String volume, long freeBytes, long totalBytes) {
                 ? Verdict.yes("there is room on " + volume)
                 : Verdict.no(
                         "the volume of %s is full: %s are free and %s are needed; nothing is written to it. Enlarge the volume claim or free space: the member then continues by itself"
-                                .formatted(volume, text(freeBytes), text(needed)));
+                                .formatted(volume, mebibytes(freeBytes), mebibytes(needed)));
     }
 
     /** One clause for probes, while {@link #isLow()}. */
     public String alarm() {
         return "the volume of %s is almost full: %s of %s are free"
-                .formatted(volume, text(freeBytes), text(totalBytes));
+                .formatted(volume, mebibytes(freeBytes), mebibytes(totalBytes));
     }
 
     /** What the log says while {@link #isLow()}. */
     public String warning() {
-        return "%s; at less than %s this member stops".formatted(alarm(), text(reserve()));
-    }
-
-    private static String text(long bytes) {
-        return String.format(Locale.ROOT, "%.1f MiB", bytes / MIB);
+        return "%s; at less than %s this member stops".formatted(alarm(), mebibytes(reserve()));
     }
 }

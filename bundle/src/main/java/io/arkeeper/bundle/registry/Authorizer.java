@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.JsonReader;
+import io.arkeeper.core.Printable;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.net.URI;
@@ -96,7 +97,7 @@ final class Authorizer {
         throw new BundleFailure(
                 BundleFailure.Kind.REGISTRY,
                 "registry %s names the token server '%s', expected an https URL"
-                        .formatted(registry.host(), text.replaceAll("[\\p{Cc}\\p{Cf}]", " ")));
+                        .formatted(registry.host(), Printable.withSpaces(text)));
     }
 
     /** Each scope is a separate parameter here. */

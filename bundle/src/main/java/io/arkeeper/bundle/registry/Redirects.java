@@ -1,6 +1,7 @@
 package io.arkeeper.bundle.registry;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.Printable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Set;
@@ -83,6 +84,6 @@ final class Redirects {
         throw new BundleFailure(
                 BundleFailure.Kind.REGISTRY,
                 "registry %s sent the Location '%s', expected a URL"
-                        .formatted(registry.host(), text.replaceAll("[\\p{Cc}\\p{Cf}]", " ")));
+                        .formatted(registry.host(), Printable.withSpaces(text)));
     }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.bundle.registry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.Printable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -67,7 +68,7 @@ final class RegistryAnswer {
 
     /** The status and the registry's explanation in one line. */
     String inWords() {
-        String explanation = explanation().replaceAll("[\\p{Cc}\\p{Cf}]+", " ").strip();
+        String explanation = Printable.withSpaces(explanation()).strip();
         if (explanation.isEmpty()) {
             return String.valueOf(status());
         }

@@ -10,6 +10,7 @@ import io.arkeeper.bundle.serve.ServerTls;
 import io.arkeeper.bundle.serve.TokenCheck;
 import io.arkeeper.cli.command.StopSignal;
 import io.arkeeper.core.DataSize;
+import io.arkeeper.core.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -155,12 +156,7 @@ final class ServeCommand implements Callable<Integer> {
                 synchronized (out) {
                     out.printf(
                             "%s %s %s %d %s%s%n",
-                            peer,
-                            method,
-                            path.replaceAll("\\p{Cntrl}", "?"),
-                            status,
-                            new DataSize(bytes),
-                            whole ? "" : " (cut off)");
+                            peer, method, Printable.of(path), status, new DataSize(bytes), whole ? "" : " (cut off)");
                     out.flush();
                 }
             }

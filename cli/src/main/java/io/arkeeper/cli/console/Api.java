@@ -15,6 +15,7 @@ import io.arkeeper.cli.operation.history.History;
 import io.arkeeper.cli.operation.history.UndoCommand;
 import io.arkeeper.cli.operation.top.Top;
 import io.arkeeper.cli.operation.top.TopReport;
+import io.arkeeper.core.Printable;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.FieldWriter;
 import java.io.IOException;
@@ -160,7 +161,7 @@ final class Api {
     }
 
     private Map<String, Object> told(String verb, String path, Map<String, Object> result) {
-        listener.step(verb + " " + path.replaceAll("[\\p{Cc}\\p{Cf}]", "?"));
+        listener.step(verb + " " + Printable.of(path));
         return result;
     }
 

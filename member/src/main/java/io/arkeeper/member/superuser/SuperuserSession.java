@@ -1,5 +1,6 @@
 package io.arkeeper.member.superuser;
 
+import io.arkeeper.core.Printable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,7 @@ public final class SuperuserSession {
 
     /** Without what would forge a line of the log or fill it. */
     private static String plain(String text) {
-        String shown = text.replaceAll("[\\p{Cntrl}\\p{Zl}\\p{Zp}\\p{Cf}]", "?");
+        String shown = Printable.of(text);
         return shown.length() <= LONGEST ? shown : shown.substring(0, LONGEST) + "…";
     }
 }

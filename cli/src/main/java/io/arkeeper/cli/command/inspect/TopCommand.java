@@ -9,7 +9,7 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.top.Top;
 import io.arkeeper.cli.operation.top.TopReport;
-import io.arkeeper.cli.text.Printable;
+import io.arkeeper.core.Printable;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.MomentParser;
 import io.arkeeper.core.report.ActivityApi;

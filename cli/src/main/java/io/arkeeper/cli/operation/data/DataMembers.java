@@ -9,7 +9,7 @@ import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.text.Printable;
+import io.arkeeper.core.Printable;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;

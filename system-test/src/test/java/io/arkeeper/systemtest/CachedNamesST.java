@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.arkeeper.cli.ensemble.HttpGet;
-import io.arkeeper.cli.local.AtomicFile;
 import io.arkeeper.core.ServerRole;
+import io.arkeeper.core.io.AtomicFile;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class CachedNamesST {
             ensemble.pods().move(moved, network.address(2, 1));
             ensemble.pods().start(moved);
             ensemble.awaitReady();
-            AtomicFile.write(hosts, cached);
+            AtomicFile.writePrivate(hosts, cached);
             await().pollDelay(NameFaultsST.JVM_REMEMBERS).until(() -> true);
 
             ensemble.stop(leader);
@@ -107,7 +107,7 @@ final class CachedNamesST {
         String endpoints = pods.pods().stream()
                 .map(pod -> pods.address(pod) + " zk-zookeeper-peers.test.svc.cluster.local\n")
                 .collect(Collectors.joining());
-        AtomicFile.write(pods.directory().hosts(), cached + endpoints);
+        AtomicFile.writePrivate(pods.directory().hosts(), cached + endpoints);
     }
 
     /** Asks the probes, because reports are only for members once TLS is required. */

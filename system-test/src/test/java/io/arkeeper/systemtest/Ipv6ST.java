@@ -3,10 +3,10 @@ package io.arkeeper.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.arkeeper.cli.local.AtomicFile;
 import io.arkeeper.cli.local.PodNetwork;
 import io.arkeeper.cli.operation.drill.DrillResult;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.io.AtomicFile;
 import io.arkeeper.systemtest.network.Families;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
@@ -134,7 +134,7 @@ final class Ipv6ST {
     /** @param lines what names resolve to in the pod with an ordinal */
     private void resolve(IntFunction<String> lines) throws IOException {
         for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
-            AtomicFile.write(hosts(ordinal), "127.0.0.1 localhost\n" + lines.apply(ordinal));
+            AtomicFile.writePrivate(hosts(ordinal), "127.0.0.1 localhost\n" + lines.apply(ordinal));
         }
     }
 

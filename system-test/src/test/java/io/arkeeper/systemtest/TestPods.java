@@ -1,6 +1,5 @@
 package io.arkeeper.systemtest;
 
-import io.arkeeper.cli.local.AtomicFile;
 import io.arkeeper.cli.local.ConfigVolume;
 import io.arkeeper.cli.local.HostsFile;
 import io.arkeeper.cli.local.InstanceDirectory;
@@ -12,6 +11,7 @@ import io.arkeeper.cli.local.ProcessId;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.cli.local.release.VolumeSource;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -95,7 +95,7 @@ public final class TestPods implements AutoCloseable {
 
     /** Removes all names, also the pods' own, until {@link #restoreNames()}, as in a DNS outage. */
     public void loseNames() {
-        write(() -> AtomicFile.write(directory().hosts(), ""));
+        write(() -> AtomicFile.writePrivate(directory().hosts(), ""));
     }
 
     public void restoreNames() {

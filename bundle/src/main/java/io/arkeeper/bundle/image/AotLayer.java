@@ -1,6 +1,7 @@
 package io.arkeeper.bundle.image;
 
 import io.arkeeper.bundle.oci.BlobDirectory;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ final class AotLayer {
             FileTree tree = new FileTree().file(MemberFiles.AOT_CACHE.substring(1), Content.of(aot));
             return new LayerFiles(modified).write("aot", tree, blobs, false);
         } finally {
-            Programs.deleteTree(work);
+            Directories.delete(work);
         }
     }
 

@@ -3,6 +3,7 @@ package io.arkeeper.bundle.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
@@ -51,7 +52,7 @@ public final class AotTraining {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while training the AOT cache", e);
         } finally {
-            Programs.deleteTree(work);
+            Directories.delete(work);
         }
     }
 

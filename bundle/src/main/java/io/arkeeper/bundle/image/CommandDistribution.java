@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.core.io.Directories;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -141,7 +142,7 @@ public final class CommandDistribution {
             }
             return new LayerFiles(request.modified()).write("cli", tree, blobs, !request.aot());
         } finally {
-            Programs.deleteTree(work);
+            Directories.delete(work);
         }
     }
 

@@ -6,6 +6,7 @@ import io.arkeeper.bundle.deb.DebFile;
 import io.arkeeper.bundle.deb.VerifiedDeb;
 import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ final class JavaRuntime {
             }
             return new LayerFiles(modified).write("java", tree, blobs, true);
         } finally {
-            Programs.deleteTree(work);
+            Directories.delete(work);
         }
     }
 

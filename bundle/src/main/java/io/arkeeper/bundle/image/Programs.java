@@ -47,16 +47,4 @@ final class Programs {
             Files.deleteIfExists(output);
         }
     }
-
-    /** Deletes a directory with everything in it. */
-    static void deleteTree(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (java.util.stream.Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
-    }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.bundle.oci;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,17 +32,11 @@ public final class BlobDirectory implements BlobSource {
         this.directory = directory;
     }
 
-    /** Writes the bytes of one blob. */
-    @FunctionalInterface
-    public interface Writer {
-        void writeTo(OutputStream out) throws IOException;
-    }
-
     public Descriptor put(MediaType mediaType, byte[] bytes) throws IOException {
         return put(mediaType, out -> out.write(bytes));
     }
 
-    public Descriptor put(MediaType mediaType, Writer writer) throws IOException {
+    public Descriptor put(MediaType mediaType, AtomicFile.Content writer) throws IOException {
         Files.createDirectories(directory);
         Path partial = Files.createTempFile(directory, "partial-", ".tmp");
         try {

@@ -3,14 +3,13 @@ package io.arkeeper.bundle.oci;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -92,15 +91,7 @@ public final class LayoutWriter {
      * @param carried selects the blobs to write; readers must get the others from another file
      */
     public void write(Path file, Index root, List<PlainFile> files, Predicate<Descriptor> carried) throws IOException {
-        Path partial = file.resolveSibling(file.getFileName() + ".partial");
-        try {
-            try (OutputStream out = Files.newOutputStream(partial)) {
-                write(out, root, files, carried);
-            }
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(partial);
-        }
+        AtomicFile.write(file, out -> write(out, root, files, carried));
     }
 
     /** Writes the layout to a program that reads it. The caller closes the stream. */

@@ -3,11 +3,11 @@ package io.arkeeper.bundle.registry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -43,9 +43,8 @@ public final class JournalDirectory implements UploadJournal {
             // The URL of an upload may contain a secret, so only the owner may read it.
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            Path partial = Files.createTempFile(directory, "upload-", ".tmp");
-            Files.write(partial, List.of(entry.location().toString(), String.valueOf(entry.smallestPiece())));
-            Files.move(partial, file(host, repository, digest), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.writePrivate(
+                    file(host, repository, digest), entry.location() + "\n" + entry.smallestPiece() + "\n");
         } catch (IOException | UnsupportedOperationException e) {
             // The next push sends this blob from the start.
         }

@@ -1,7 +1,10 @@
 package io.arkeeper.bundle.serve;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.io.AtomicFile;
 import io.arkeeper.core.io.TlsSetup;
 import io.arkeeper.core.tls.PrivateKeyReader;
 import java.io.IOException;
@@ -9,9 +12,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
@@ -37,9 +37,6 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
 
     public static final String GENERATED_CERTIFICATE = "arkeeper-serve.crt";
     public static final String GENERATED_KEY = "arkeeper-serve.key";
-
-    private static final FileAttribute<?> OWNER_ONLY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     /** A certificate with its chain, and its key, both in PEM. */
     public static ServerTls given(Path certificateFile, Path keyFile, InstantSource clock) {
@@ -87,8 +84,9 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
         if (!Files.exists(certificateFile) && !Files.exists(keyFile)) {
             SelfSigned made = SelfSigned.make(random, clock.instant(), names);
             try {
-                write(keyFile, made.key(), OWNER_ONLY);
-                write(certificateFile, made.certificate());
+                AtomicFile.writePrivate(keyFile, made.key());
+                AtomicFile.write(
+                        certificateFile, out -> out.write(made.certificate().getBytes(UTF_8)));
             } catch (IOException e) {
                 throw new BundleFailure(
                         BundleFailure.Kind.STORAGE,
@@ -100,14 +98,6 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
         ServerTls tls = given(certificateFile, keyFile, clock);
         tls.requireNames(required);
         return tls;
-    }
-
-    private static void write(Path file, String text, FileAttribute<?>... attributes) throws IOException {
-        Path partial = file.resolveSibling(file.getFileName() + ".partial");
-        Files.deleteIfExists(partial);
-        Files.createFile(partial, attributes);
-        Files.writeString(partial, text);
-        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private void requireNames(Collection<String> names) {

@@ -9,6 +9,7 @@ import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.LayoutReader;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.testing.Tool;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
@@ -53,7 +54,7 @@ final class Arm64ImageIT {
     @AfterEach
     void stop() throws IOException {
         processes.forEach(process -> process.destroyForcibly().onExit().join());
-        Programs.deleteTree(directory.resolve("root")); // JUnit would warn of each link in it
+        Directories.delete(directory.resolve("root")); // JUnit would warn of each link in it
     }
 
     @Test

@@ -20,11 +20,11 @@ import io.arkeeper.bundle.relocation.Artifact;
 import io.arkeeper.bundle.relocation.PushableContent;
 import io.arkeeper.bundle.relocation.PushableFile;
 import io.arkeeper.cli.command.StopSignal;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -272,12 +272,6 @@ final class PushCommand implements Callable<Integer> {
     }
 
     private static void write(Path values, String yaml) throws IOException {
-        Path partial = values.resolveSibling(values.getFileName() + ".partial");
-        try {
-            Files.writeString(partial, yaml);
-            Files.move(partial, values, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(partial);
-        }
+        AtomicFile.write(values, out -> out.write(yaml.getBytes(UTF_8)));
     }
 }

@@ -1,13 +1,12 @@
 package io.arkeeper.cli.helm;
 
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Values as temporary files, because Helm accepts only files. Closing deletes them. */
 final class ValuesFiles implements AutoCloseable {
@@ -28,10 +27,8 @@ final class ValuesFiles implements AutoCloseable {
 
     @Override
     public void close() {
-        try (Stream<Path> found = Files.walk(directory)) {
-            for (Path path : found.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
+        try {
+            Directories.delete(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,18 +15,16 @@ import io.arkeeper.bundle.registry.RegistryAddress;
 import io.arkeeper.bundle.registry.RetryPolicy;
 import io.arkeeper.bundle.registry.SystemCertificates;
 import io.arkeeper.bundle.registry.TrustedCertificates;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The inputs of an image build, after fetching the base image if {@code --base} names one in a registry.
@@ -109,13 +107,7 @@ public final class FetchedBase implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (folder.isPresent()) {
-            List<Path> all;
-            try (Stream<Path> files = Files.walk(folder.get())) {
-                all = files.sorted(Comparator.reverseOrder()).toList();
-            }
-            for (Path file : all) {
-                Files.deleteIfExists(file);
-            }
+            Directories.delete(folder.get());
         }
     }
 }

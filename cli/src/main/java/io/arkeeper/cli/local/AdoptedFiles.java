@@ -1,6 +1,7 @@
 package io.arkeeper.cli.local;
 
 import io.arkeeper.core.adopt.OldServers;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,6 @@ public record AdoptedFiles(Path directory) {
     }
 
     private void write(String name, String text) throws IOException {
-        AtomicFile.write(Files.createDirectories(directory).resolve(name), text);
+        AtomicFile.writePrivate(Files.createDirectories(directory).resolve(name), text);
     }
 }

@@ -2,6 +2,8 @@ package io.arkeeper.cli.local;
 
 import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.core.PropertiesText;
+import io.arkeeper.core.io.AtomicFile;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ public record ClientCredentials(Path directory) {
 
     /** Replaces the files by those of a release. */
     public void write(RenderedRelease release) throws IOException {
-        ConfigVolume.deleteRecursively(directory);
+        Directories.delete(directory);
         Files.createDirectory(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Optional<Map<String, String>> certificate = secret(release, CERTIFICATE);
@@ -53,14 +55,14 @@ public record ClientCredentials(Path directory) {
 
     private static void write(Path directory, Map<String, String> files) throws IOException {
         for (Map.Entry<String, String> file : files.entrySet()) {
-            AtomicFile.write(directory.resolve(file.getKey()), file.getValue());
+            AtomicFile.writePrivate(directory.resolve(file.getKey()), file.getValue());
         }
     }
 
     /** Java clients need certificate and key in one file. */
     private void writeForJava(Map<String, String> certificate) throws IOException {
         Path keystore = directory.resolve("keystore.pem");
-        AtomicFile.write(keystore, certificate.get("tls.crt") + certificate.get("tls.key"));
+        AtomicFile.writePrivate(keystore, certificate.get("tls.crt") + certificate.get("tls.key"));
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("zookeeper.client.secure", true);
         settings.put("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
@@ -68,7 +70,7 @@ public record ClientCredentials(Path directory) {
         settings.put("zookeeper.ssl.keyStore.type", "PEM");
         settings.put("zookeeper.ssl.trustStore.location", caCertificates());
         settings.put("zookeeper.ssl.trustStore.type", "PEM");
-        AtomicFile.write(properties(), PropertiesText.of(settings));
+        AtomicFile.writePrivate(properties(), PropertiesText.of(settings));
     }
 
     public Path certificate() {

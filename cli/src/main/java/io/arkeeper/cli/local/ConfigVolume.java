@@ -1,10 +1,10 @@
 package io.arkeeper.cli.local;
 
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ public final class ConfigVolume {
         }
         removeOthersThan(entries);
         if (before != null) {
-            deleteRecursively(before);
+            Directories.delete(before);
         }
     }
 
@@ -61,17 +61,6 @@ public final class ConfigVolume {
     private List<Path> list() throws IOException {
         try (Stream<Path> found = Files.list(directory)) {
             return found.toList();
-        }
-    }
-
-    static void deleteRecursively(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> found = Files.walk(directory)) {
-            for (Path path : found.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.local;
 
 import io.arkeeper.cli.local.release.RenderedRelease;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ public final class HostsFile {
     public static void write(RenderedRelease release, PodNetwork network, Path file) throws IOException {
         Map<String, String> addresses = new LinkedHashMap<>();
         release.pods().forEach(pod -> addresses.put(pod, network.address(release.id(pod))));
-        AtomicFile.write(file, text(release, release.clusterDomain(), addresses, machine()));
+        AtomicFile.writePrivate(file, text(release, release.clusterDomain(), addresses, machine()));
     }
 
     private static String machine() {

@@ -3,6 +3,7 @@ package io.arkeeper.cli.local;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.WantedMembers;
 import io.arkeeper.cli.local.pod.PodState;
+import io.arkeeper.core.io.AtomicFile;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,7 +92,7 @@ public record Instance(
     }
 
     public void write(Path file) throws IOException {
-        AtomicFile.write(
+        AtomicFile.writePrivate(
                 file, JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(asMap()) + System.lineSeparator());
     }
 

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.local;
 
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public record InstanceDirectory(Path root) {
 
     /** Deletes everything, data included. */
     public void delete() throws IOException {
-        ConfigVolume.deleteRecursively(root);
+        Directories.delete(root);
     }
 
     /** The same except for a folder below the root. */
@@ -78,7 +79,7 @@ public record InstanceDirectory(Path root) {
             try (Stream<Path> entries = Files.list(inner.getParent())) {
                 for (Path entry : entries.toList()) {
                     if (!entry.equals(inner)) {
-                        ConfigVolume.deleteRecursively(entry);
+                        Directories.delete(entry);
                     }
                 }
             }

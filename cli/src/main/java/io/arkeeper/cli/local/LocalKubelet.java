@@ -5,6 +5,7 @@ import io.arkeeper.cli.local.release.PodTemplate.Literal;
 import io.arkeeper.cli.local.release.PodTemplate.PodField;
 import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.cli.local.release.VolumeSource;
+import io.arkeeper.core.io.Directories;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +103,7 @@ final class LocalKubelet implements PodRunner.Launcher {
         }
         Path where = directory.podVolume(pod, volume);
         if (source instanceof VolumeSource.EmptyDirectory && newPod && !hasOrder(where)) {
-            ConfigVolume.deleteRecursively(where);
+            Directories.delete(where);
         }
         Files.createDirectories(where);
         if (source instanceof VolumeSource.ConfigMapFiles(String configMap)) {

@@ -10,6 +10,7 @@ import io.arkeeper.cli.local.release.ReleaseReader;
 import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.cli.testing.FakeInstallation;
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,9 +180,9 @@ final class LocalPodsIT {
 
         Path hosts = ensemble.directory().hosts();
         String names = Files.readString(hosts);
-        AtomicFile.write(hosts, "");
+        AtomicFile.writePrivate(hosts, "");
         ensemble.await("no pod is ready", TIMEOUT, all -> all.stream().noneMatch(PodStatus::isReady));
-        AtomicFile.write(hosts, names);
+        AtomicFile.writePrivate(hosts, names);
         ensemble.awaitReady(TIMEOUT);
     }
 

@@ -2,6 +2,7 @@ package io.arkeeper.member.disk;
 
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.CopySpace;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -209,13 +210,8 @@ public final class DatabaseCopies {
     }
 
     static void delete(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        try (Stream<Path> found = Files.walk(directory)) {
-            for (Path file : found.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        if (Files.isDirectory(directory)) {
+            Directories.delete(directory);
         }
     }
 }

@@ -3,7 +3,6 @@ package io.arkeeper.systemtest.bench;
 import static java.net.HttpURLConnection.HTTP_ACCEPTED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.core.DataSize;
 import io.arkeeper.core.Ports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -117,7 +116,7 @@ record Server(Process process, String address, long startedNanos) implements Aut
 
     /** The peak resident memory in MiB since the process started, or since {@link #forgetPeak}. */
     double peakMebibytes() throws IOException {
-        return DataSize.mebibytes("VmHWM:");
+        return mebibytes("VmHWM:");
     }
 
     void forgetPeak() throws IOException {
@@ -128,7 +127,7 @@ record Server(Process process, String address, long startedNanos) implements Aut
         return Path.of("/proc", Long.toString(process.pid()), file);
     }
 
-    private double DataSize.mebibytes(String what) throws IOException {
+    private double mebibytes(String what) throws IOException {
         return Files.readAllLines(proc("status")).stream()
                 .filter(line -> line.startsWith(what))
                 .mapToDouble(line -> Double.parseDouble(line.replaceAll("\\D", "")) / 1024)

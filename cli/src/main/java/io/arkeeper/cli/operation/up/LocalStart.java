@@ -5,7 +5,6 @@ import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.local.AtomicFile;
 import io.arkeeper.cli.local.ClientCredentials;
 import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.InstanceDirectory;
@@ -17,6 +16,7 @@ import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.cli.operation.Installation;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.up.Supervisor.Order;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -129,8 +129,9 @@ public record LocalStart(Installation installation, StateHome state, ReleaseName
                     .toList();
             manifest = render(ExtraCertificateNames.add(addresses, values)) + secret;
         }
-        AtomicFile.write(directory.manifest(), manifest); // readable by its owner only: it has keys and passwords
-        AtomicFile.write(directory.values(), values.json());
+        AtomicFile.writePrivate(
+                directory.manifest(), manifest); // readable by its owner only: it has keys and passwords
+        AtomicFile.writePrivate(directory.values(), values.json());
         directory.client().write(read(manifest));
         return subnet;
     }

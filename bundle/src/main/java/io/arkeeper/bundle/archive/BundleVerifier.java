@@ -7,6 +7,7 @@ import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.trust.CosignSignature;
 import io.arkeeper.bundle.trust.Verifier;
+import io.arkeeper.core.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -267,7 +268,7 @@ public final class BundleVerifier {
         private static final int BUFFER = 1 << 17;
 
         static Counted of(InputStream in) throws IOException {
-            java.security.MessageDigest sha256 = Digest.sha256();
+            java.security.MessageDigest sha256 = Sha256.create();
             byte[] buffer = new byte[BUFFER];
             long size = 0;
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.core.Sha256;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -168,7 +169,7 @@ public final class DebDirectory {
                         "%s is not in the signed index of %s, so it cannot be verified"
                                 .formatted(file, release.suite())));
         List<PackageRecord> records = new ArrayList<>();
-        MessageDigest sha256 = Digest.sha256();
+        MessageDigest sha256 = Sha256.create();
         try (InputStream plain = new DigestInputStream(decompressed(file), sha256);
                 BufferedReader lines = new BufferedReader(new InputStreamReader(plain, UTF_8), 1 << 16)) {
             StringBuilder wanted = new StringBuilder();

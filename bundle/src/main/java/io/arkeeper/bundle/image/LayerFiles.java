@@ -7,6 +7,7 @@ import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.oci.MediaType;
+import io.arkeeper.core.Sha256;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +48,7 @@ final class LayerFiles {
     }
 
     Layer write(String name, FileTree tree, BlobDirectory blobs, boolean reproducible) throws IOException {
-        MessageDigest plain = Digest.sha256();
+        MessageDigest plain = Sha256.create();
         Descriptor descriptor = blobs.put(MediaType.LAYER_GZIP, out -> {
             // At its usual level: the highest takes five times as long and saves 1 %. The header has no time and no
             // name.

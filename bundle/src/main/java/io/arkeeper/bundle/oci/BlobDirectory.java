@@ -1,6 +1,7 @@
 package io.arkeeper.bundle.oci;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.Sha256;
 import io.arkeeper.core.io.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class BlobDirectory implements BlobSource {
         Files.createDirectories(directory);
         Path partial = Files.createTempFile(directory, "partial-", ".tmp");
         try {
-            MessageDigest sha256 = Digest.sha256();
+            MessageDigest sha256 = Sha256.create();
             try (OutputStream out =
                     new DigestOutputStream(new BufferedOutputStream(Files.newOutputStream(partial), 1 << 16), sha256)) {
                 writer.writeTo(out);

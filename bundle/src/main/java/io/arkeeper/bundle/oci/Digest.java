@@ -1,6 +1,7 @@
 package io.arkeeper.bundle.oci;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
@@ -43,7 +43,7 @@ public record Digest(String hex) implements Comparable<Digest> {
     }
 
     public static Digest of(byte[] bytes) {
-        return new Digest(HexFormat.of().formatHex(sha256().digest(bytes)));
+        return new Digest(HexFormat.of().formatHex(Sha256.create().digest(bytes)));
     }
 
     public static Digest of(Path file) throws IOException {
@@ -54,7 +54,7 @@ public record Digest(String hex) implements Comparable<Digest> {
 
     /** Reads the stream to its end, without closing it. */
     public static Digest of(InputStream in) throws IOException {
-        MessageDigest sha256 = sha256();
+        MessageDigest sha256 = Sha256.create();
         // Closing this stream would close the caller's.
         @SuppressWarnings("resource")
         DigestInputStream digesting = new DigestInputStream(in, sha256);
@@ -62,17 +62,9 @@ public record Digest(String hex) implements Comparable<Digest> {
         return finished(sha256);
     }
 
-    /** The digest of what was fed to a {@link #sha256()}. */
+    /** The digest of what was fed to a {@link Sha256#create()}. */
     public static Digest finished(MessageDigest sha256) {
         return new Digest(HexFormat.of().formatHex(sha256.digest()));
-    }
-
-    public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 
     /** The path of the blob in an OCI layout. */

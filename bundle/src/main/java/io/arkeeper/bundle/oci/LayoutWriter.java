@@ -3,6 +3,7 @@ package io.arkeeper.bundle.oci;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.Sha256;
 import io.arkeeper.core.io.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
@@ -177,7 +178,7 @@ public final class LayoutWriter {
         TarArchiveEntry entry = entry(descriptor.digest().blobPath());
         entry.setSize(descriptor.size());
         tar.putArchiveEntry(entry);
-        MessageDigest sha256 = Digest.sha256();
+        MessageDigest sha256 = Sha256.create();
         try (InputStream in = new DigestInputStream(blobs.open(descriptor.digest()), sha256)) {
             in.transferTo(tar);
         }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.deb.Stanza;
 import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.core.Sha256;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -150,7 +151,7 @@ final class LayerScan {
     }
 
     private void helm(InputStream content) throws IOException {
-        MessageDigest sha256 = Digest.sha256();
+        MessageDigest sha256 = Sha256.create();
         // Closing this stream would close the caller's.
         @SuppressWarnings("resource")
         DigestInputStream digesting = new DigestInputStream(content, sha256);

@@ -2,7 +2,7 @@ package io.arkeeper.bundle.serve;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.bundle.oci.Digest;
+import io.arkeeper.core.Sha256;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Locale;
@@ -59,7 +59,7 @@ public final class TokenCheck {
 
     /** Hashes have the same length, so that the time for the comparison reveals nothing. */
     private static byte[] hashed(String token) {
-        MessageDigest sha256 = Digest.sha256();
+        MessageDigest sha256 = Sha256.create();
         return sha256.digest(token.getBytes(UTF_8));
     }
 }

@@ -2,11 +2,11 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.Sha256;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,7 +35,7 @@ final class Deletion {
 
     Deletion(StoredTree tree, String path, int requestBytes) {
         this.requestBytes = requestBytes;
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.create();
         ByteBuffer numbers = ByteBuffer.allocate(4 * Long.BYTES);
         Pace pace = new Pace();
         TreeWalk walk = new TreeWalk(tree, ZnodePaths.checked(path), Optional.empty());
@@ -72,14 +72,6 @@ final class Deletion {
             throw Refusal.noZnode(path);
         }
         fingerprint = HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     /** Differs after any change of data, ACLs or children in the subtree. */

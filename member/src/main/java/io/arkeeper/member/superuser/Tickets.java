@@ -2,8 +2,7 @@ package io.arkeeper.member.superuser;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.arkeeper.core.Sha256;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HexFormat;
@@ -156,10 +155,6 @@ final class Tickets {
     }
 
     private static String digest(byte[] ticket) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(ticket));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every JDK has it
-        }
+        return HexFormat.of().formatHex(Sha256.create().digest(ticket));
     }
 }

@@ -3,13 +3,13 @@ package io.arkeeper.member.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.Sha256;
 import io.arkeeper.core.tls.TlsMaterial;
 import io.arkeeper.member.config.MountedVolume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class SecretFiles {
 
     private static Contents contents(Path newest) throws IOException {
         List<String> texts = new ArrayList<>();
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.create();
         for (String file : FILES) {
             try {
                 String text = Files.readString(newest.resolve(file));
@@ -66,13 +66,5 @@ public final class SecretFiles {
             }
         }
         return new Contents(List.copyOf(texts), HexFormat.of().formatHex(digest.digest()));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.arkeeper.cli.bundle.BundleContext;
 import io.arkeeper.cli.bundle.BundleSources;
 import io.arkeeper.cli.bundle.KeyPassword;
 import io.arkeeper.cli.command.CliContext;
+import io.arkeeper.cli.command.CommandGroup;
 import io.arkeeper.cli.command.Subcommands;
 import io.arkeeper.cli.command.adopt.AdoptCommand;
 import io.arkeeper.cli.command.backup.BackupCommand;
@@ -37,11 +38,8 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** The {@code arkeeper} command. */
 @Command(
@@ -49,19 +47,14 @@ import picocli.CommandLine.Spec;
         description =
                 "Highly available Apache ZooKeeper: run an ensemble on this machine or on Kubernetes, see its state,"
                         + " test its failover, and build its image and an offline bundle.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Main.Version.class,
-        synopsisSubcommandLabel = "COMMAND")
-public final class Main implements Runnable {
+        versionProvider = Main.Version.class)
+public final class Main extends CommandGroup {
 
     @Option(
             names = ShortErrors.STACKTRACE,
             scope = ScopeType.INHERIT,
             description = "Show where an error comes from, for bug reports.")
     boolean stacktrace;
-
-    @Spec
-    CommandSpec spec;
 
     public static void main(String[] arguments) {
         Optional<String> unreadable = Arguments.problem(List.of(arguments), System.getProperty("sun.jnu.encoding"));
@@ -94,7 +87,6 @@ public final class Main implements Runnable {
                 .with("top", TopCommand.class, () -> new TopCommand(cli))
                 .with("drill", DrillCommand.class, () -> new DrillCommand(cli))
                 .with("console", ConsoleCommand.class, () -> new ConsoleCommand(cli))
-                .with("drill", DrillCommand.class, () -> new DrillCommand(cli))
                 .with("zk", ZkCommand.class, () -> new ZkCommand(cli))
                 .with("preflight", PreflightCommand.class, () -> new PreflightCommand(cli))
                 .with("install", InstallCommand.class, () -> new InstallCommand(cli))
@@ -126,11 +118,6 @@ public final class Main implements Runnable {
                                 new BundleContext(
                                         System.getenv(), cli.state().directory(), cli.input(), cli.isTerminal()),
                                 arguments));
-    }
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "no command given");
     }
 
     static final class Version implements IVersionProvider {

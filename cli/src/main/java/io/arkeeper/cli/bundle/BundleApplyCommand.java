@@ -22,11 +22,8 @@ import picocli.CommandLine.Spec;
             "Combine a differential with the bundle it was made from.",
             "The result is byte for byte the new bundle. It is verified before it is written."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:made",
-            "1:a bug of Arkeeper's",
             "2:the file is not a differential, or the base is the wrong bundle",
             "7:the file cannot be written",
             "11:a checksum or a signature does not match"

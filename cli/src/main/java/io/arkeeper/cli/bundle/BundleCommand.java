@@ -1,24 +1,17 @@
 package io.arkeeper.cli.bundle;
 
+import io.arkeeper.cli.command.CommandGroup;
 import io.arkeeper.cli.command.Subcommands;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The group of commands for the offline bundle. */
 @Command(
         name = "bundle",
         description =
-                "Make, sign, verify, scan, push, load and serve the offline bundle, one file with everything a site needs.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
-public final class BundleCommand implements Runnable {
-
-    @Spec
-    CommandSpec spec;
+                "Make, sign, verify, scan, push, load and serve the offline bundle, one file with everything a site needs.")
+public final class BundleCommand extends CommandGroup {
 
     private BundleCommand() {}
 
@@ -45,10 +38,5 @@ public final class BundleCommand implements Runnable {
                 .with("load", LoadCommand.class, () -> new LoadCommand(context))
                 .with("serve", ServeCommand.class, ServeCommand::new)
                 .addTo(new CommandLine(new BundleCommand()), arguments);
-    }
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "no command given");
     }
 }

@@ -32,11 +32,8 @@ import picocli.CommandLine.Spec;
             "Make one file with image, chart, command, SBOM, lock and release notes.",
             "On the offline site, unpack the command with: tar -xf FILE get-cli.sh && sh get-cli.sh FILE"
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:made",
-            "1:a bug of Arkeeper's",
             "2:an option or an input cannot be used",
             "7:this machine lacks a program or a file, or the output cannot be written",
             "11:a checksum or a signature does not match",

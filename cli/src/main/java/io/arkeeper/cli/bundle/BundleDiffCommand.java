@@ -16,11 +16,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "diff",
         description = {"Show how two bundles differ: versions, packages, jars, layers, chart values."},
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:compared",
-            "1:a bug of Arkeeper's",
             "2:the file is not a bundle, or has a newer format",
             "11:a document in one of them is damaged"
         })

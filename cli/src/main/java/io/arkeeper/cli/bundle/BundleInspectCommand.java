@@ -26,13 +26,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Show what a bundle contains: parts, layers, versions, licences. It checks nothing; 'verify' does."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:shown",
-            "1:a bug of Arkeeper's",
-            "2:the file is not a bundle, or has a newer format",
-            "11:a document in it is damaged"
+        exitCodeList = {"0:shown", "2:the file is not a bundle, or has a newer format", "11:a document in it is damaged"
         })
 final class BundleInspectCommand implements Callable<Integer> {
 

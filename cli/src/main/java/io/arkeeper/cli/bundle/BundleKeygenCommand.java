@@ -25,14 +25,7 @@ import picocli.CommandLine.Spec;
             "Make a key pair in cosign's format: PREFIX.key for signing, PREFIX.pub for verifying.",
             "The password comes from ARKEEPER_KEY_PASSWORD or COSIGN_PASSWORD, or from a prompt."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:made",
-            "1:a bug of Arkeeper's",
-            "2:no password",
-            "7:a file exists already, or cannot be written"
-        })
+        exitCodeList = {"0:made", "2:no password", "7:a file exists already, or cannot be written"})
 final class BundleKeygenCommand implements Callable<Integer> {
 
     @Option(

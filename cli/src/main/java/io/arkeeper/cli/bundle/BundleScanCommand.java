@@ -10,6 +10,7 @@ import io.arkeeper.bundle.archive.PartKind;
 import io.arkeeper.bundle.oci.JsonWriter;
 import io.arkeeper.bundle.sbom.Component;
 import io.arkeeper.bundle.sbom.Sbom;
+import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.text.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,18 +32,13 @@ import picocli.CommandLine.Spec;
             "Look for known vulnerabilities in a bundle, using local advisory files. It needs no network.",
             "It trusts the SBOM in the file; run 'verify' first."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:none of the given advisories affects the bundle",
-            "1:a bug of Arkeeper's",
             "2:the file is not a bundle or has a newer format, or the advisories cannot be read",
             "11:a document in it is damaged",
             "17:advisories affect components of the bundle"
         })
 final class BundleScanCommand implements Callable<Integer> {
-
-    private static final int AFFECTED = 17;
 
     @Parameters(paramLabel = "FILE", description = "The bundle.")
     Path file;
@@ -87,7 +83,7 @@ final class BundleScanCommand implements Callable<Integer> {
             out.print(text(report, findings, undecided));
         }
         out.flush();
-        return findings.isEmpty() ? 0 : AFFECTED;
+        return findings.isEmpty() ? ExitCode.OK : ExitCode.AFFECTED;
     }
 
     private List<Component> components() throws IOException {

@@ -20,11 +20,8 @@ import picocli.CommandLine.Spec;
             "Sign a bundle: its lock, which covers every byte, and its image and chart in cosign's format.",
             "Signatures of other keys are replaced."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:signed",
-            "1:a bug of Arkeeper's",
             "2:the file is not a bundle, the key is not a private key, or its password is wrong",
             "7:the file cannot be written",
             "11:the bundle is damaged"

@@ -21,11 +21,8 @@ import picocli.CommandLine.Spec;
             "Check every byte of a bundle against its lock, and the lock against a signature.",
             "It needs no network."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every checksum matches, and the signature if a key was given",
-            "1:a bug of Arkeeper's",
             "2:the file is not a bundle or has a newer format, or the key or base cannot be used",
             "11:a checksum or a signature does not match"
         })

@@ -28,11 +28,8 @@ import picocli.CommandLine.TypeConversionException;
             "Load the image into the container runtime of this node, under the name that the chart uses by default.",
             "Run it on every node that may run a member."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:loaded",
-            "1:a bug of Arkeeper's",
             "2:an option or the file cannot be used, or there are several runtimes",
             "7:this node has no runtime, the runtime failed, or a file cannot be written",
             "11:a checksum or a signature does not match"

@@ -44,11 +44,8 @@ import picocli.CommandLine.Spec;
             "Also push a relocated copy of the chart, which needs no such values.",
             "It can be stopped and run again at any time; only what is missing is sent."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the registry has everything, compared by digest",
-            "1:a bug of Arkeeper's",
             "2:an option or the file cannot be used",
             "7:a file cannot be read or written",
             "11:a checksum or a signature does not match",

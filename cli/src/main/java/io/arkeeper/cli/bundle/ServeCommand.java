@@ -36,11 +36,8 @@ import picocli.CommandLine.Spec;
             "Serve the file as a read-only registry, so that nodes can pull from it where there is no registry.",
             "It prints the settings for the nodes and for Helm, and runs until it is stopped with Ctrl-C."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:ended",
-            "1:a bug of Arkeeper's",
             "2:an option, the file or a certificate cannot be used",
             "7:the address is in use, or a file cannot be read or written",
             "11:a checksum or a signature does not match",

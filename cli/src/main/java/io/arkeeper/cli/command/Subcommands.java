@@ -23,7 +23,7 @@ public final class Subcommands {
 
     /** @param name as its annotation has it */
     public <T> Subcommands with(String name, Class<T> type, Supplier<T> command) {
-        commands.put(name, new Subcommand(type, rest -> CommonExitCodes.addTo(new CommandLine(command.get()))));
+        commands.put(name, new Subcommand(type, rest -> complete(command.get())));
         return this;
     }
 
@@ -56,5 +56,12 @@ public final class Subcommands {
         CommandSpec entry = CommandSpec.create();
         entry.usageMessage().description(type.getAnnotation(Command.class).description());
         return entry;
+    }
+
+    /** Adds what every command has: {@code --help}, {@code --version} and the common exit codes. */
+    private static CommandLine complete(Object command) {
+        CommandLine line = new CommandLine(command);
+        line.getCommandSpec().mixinStandardHelpOptions(true);
+        return CommonExitCodes.addTo(line);
     }
 }

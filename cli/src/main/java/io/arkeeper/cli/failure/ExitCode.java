@@ -20,7 +20,7 @@ public final class ExitCode {
     public static final int CLUSTER_FAILED = 14;
     public static final int CLUSTER_DENIED = 15;
     public static final int CLUSTER_UNFIT = 16;
-    static final int AFFECTED = 17; // of `bundle scan`, which is in another package and has its own constant
+    public static final int AFFECTED = 17; // an advisory concerns the bundle
     public static final int BACKUP_FAILED = 18;
 
     private ExitCode() {}

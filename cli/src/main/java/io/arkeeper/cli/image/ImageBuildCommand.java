@@ -27,11 +27,8 @@ import picocli.CommandLine.Spec;
             "Build the image from Debian packages, this JDK and the member, as an OCI layout in a tar file.",
             "Load it with 'ctr --namespace k8s.io images import FILE', 'docker load --input FILE' or skopeo."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:built",
-            "1:a bug of Arkeeper's",
             "2:an option or an input cannot be used",
             "7:this machine lacks a program or a file, or the output cannot be written",
             "11:a checksum or a signature does not match",

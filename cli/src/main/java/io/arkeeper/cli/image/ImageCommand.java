@@ -1,23 +1,16 @@
 package io.arkeeper.cli.image;
 
+import io.arkeeper.cli.command.CommandGroup;
+import io.arkeeper.cli.command.Subcommands;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The group of commands for the image. */
-@Command(
-        name = "image",
-        description = "Build the image that the chart runs.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
-public final class ImageCommand implements Runnable {
-
-    @Spec
-    CommandSpec spec;
+@Command(name = "image", description = "Build the image that the chart runs.")
+public final class ImageCommand extends CommandGroup {
 
     private ImageCommand() {}
 
@@ -27,12 +20,8 @@ public final class ImageCommand implements Runnable {
      * @param memberDistribution the directory with the built member
      */
     public static CommandLine with(Path memberDistribution, Map<String, String> environment) {
-        return new CommandLine(new ImageCommand())
-                .addSubcommand(new ImageBuildCommand(memberDistribution, environment));
-    }
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "no command given");
+        return new Subcommands()
+                .with("build", ImageBuildCommand.class, () -> new ImageBuildCommand(memberDistribution, environment))
+                .addTo(new CommandLine(new ImageCommand()), List.of());
     }
 }

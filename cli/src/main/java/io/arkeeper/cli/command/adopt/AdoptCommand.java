@@ -41,7 +41,6 @@ import picocli.CommandLine.Spec;
             "The command moves the Services of the StatefulSet OLD and stops it. With --servers it waits until you have"
                     + " stopped the old servers. --volumes takes over a stopped ensemble."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:the new ensemble has acknowledged a write; or --follow-only or --abort is done",
             "2:values, a name or options that cannot be used",

@@ -1,22 +1,14 @@
 package io.arkeeper.cli.command.backup;
 
 import io.arkeeper.cli.command.CliContext;
+import io.arkeeper.cli.command.CommandGroup;
 import io.arkeeper.cli.command.Subcommands;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
-@Command(
-        name = "backup",
-        description = "List or verify the backup that the members write, or add a snapshot.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
-public final class BackupCommand implements Runnable {
-    @Spec
-    CommandSpec spec;
+@Command(name = "backup", description = "List or verify the backup that the members write, or add a snapshot.")
+public final class BackupCommand extends CommandGroup {
 
     private BackupCommand() {}
 
@@ -27,10 +19,5 @@ public final class BackupCommand implements Runnable {
                 .with("now", BackupNowCommand.class, () -> new BackupNowCommand(cli))
                 .with("verify", BackupVerifyCommand.class, () -> new BackupVerifyCommand(cli))
                 .addTo(new CommandLine(new BackupCommand()), arguments);
-    }
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "no command given");
     }
 }

@@ -27,7 +27,6 @@ import picocli.CommandLine.Option;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:listed",
             "2:there is no backup, or options or a kubeconfig cannot be used",

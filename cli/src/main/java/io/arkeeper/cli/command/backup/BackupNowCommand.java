@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:the snapshot is archived",
             "2:there is no backup, or options or a kubeconfig cannot be used",

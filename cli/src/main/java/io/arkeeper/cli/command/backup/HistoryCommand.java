@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:shown",
             "2:there is no backup, it lacks the path or the moment, or options or a kubeconfig cannot be used",

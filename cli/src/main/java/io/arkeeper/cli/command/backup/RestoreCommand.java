@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:restored",
             "2:the backup lacks the moment or the path, the time is unclear, --accept-loss is needed, it was not confirmed, or options or a kubeconfig cannot be used",

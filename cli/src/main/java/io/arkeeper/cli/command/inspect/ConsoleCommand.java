@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:stopped",
             "2:a name, options or a kubeconfig that cannot be used",

@@ -25,7 +25,6 @@ import picocli.CommandLine.Mixin;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:serving, and can lose a member",
             "2:a name, options or a kubeconfig that cannot be used",

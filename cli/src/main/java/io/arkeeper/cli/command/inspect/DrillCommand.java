@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
             "",
             TargetOptions.RULE + " In a cluster it deletes pods, so it asks first; clients run in the pods that stay."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:every acknowledged write is there",
             "2:a name, options or a kubeconfig that cannot be used; or not confirmed",

@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:the file was written, also if parts are missing or the ensemble is not healthy",
             "2:the file exists; a name, options or a kubeconfig that cannot be used",

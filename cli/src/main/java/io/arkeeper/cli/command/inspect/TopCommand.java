@@ -35,7 +35,6 @@ import picocli.CommandLine.Option;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:all members have answered",
             "2:a name, options or a kubeconfig that cannot be used, or a period for which no member has counts",

@@ -38,7 +38,6 @@ import picocli.CommandLine.Spec;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:done",
             "2:ZooKeeper refuses the command; or a name, options or a kubeconfig that cannot be used",

@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "down",
         description = "Stop a local ensemble. Its data stays, and the next `up` continues with it.",
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:it has stopped, or was not running",
             "2:a name or options that cannot be used, or the deletion was not confirmed"

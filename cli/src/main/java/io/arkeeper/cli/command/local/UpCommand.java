@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
             "So that three members fit on a laptop, the heap is " + LocalStart.LAPTOP_HEAP
                     + " unless you set it; requested memory, CPU and storage are not reserved.",
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:the ensemble serves (with --detach), or was stopped by `down`",
             "2:values, a name or options that cannot be used",

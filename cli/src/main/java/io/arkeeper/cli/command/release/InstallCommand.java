@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
                     + " each member and why one is not ready. After an interruption or a failure, run it again to"
                     + " continue."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:all members serve, and a write was acknowledged",
             "2:values, a name, options or a kubeconfig that cannot be used",

@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
                     + " repel the members. A check that you have no permission to"
                     + " make is a warning."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:the cluster can run it, perhaps with warnings",
             "2:values, a name, options or a kubeconfig that cannot be used",

@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
             "Pods are evicted, so the PodDisruptionBudget is respected. The pods still to restart are recorded on the"
                     + " StatefulSet: after an interruption `status` shows them, and the same command continues."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:every member was restarted, and all serve",
             "2:a name, options or a kubeconfig that cannot be used",

@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
                     + " vote before they stop. After an interruption, run it again to continue, or run it with the old"
                     + " number to go back."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:these members vote, all serve, and a write was acknowledged",
             "2:a number, a name, options or a kubeconfig that cannot be used; members that cannot be removed now; or a"

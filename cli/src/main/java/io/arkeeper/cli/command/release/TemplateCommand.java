@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
             "Contacts no cluster. The same values give the same output, unless the chart creates certificates: then"
                     + " each run creates new ones, and a warning says so."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeList = {"0:printed", "1:a bug of Arkeeper's", "2:values, a name or options that cannot be used"})
+        exitCodeList = {"0:printed", "2:values, a name or options that cannot be used"})
 public final class TemplateCommand extends ReleaseCommand {
 
     @Option(

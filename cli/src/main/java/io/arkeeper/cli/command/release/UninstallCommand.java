@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
                     + " (claimRetention.whenDeleted=Delete), or if the data or the backup end with the pods. Secrets with certificates that the chart created always"
                     + " stay, and are listed."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:it was removed, or was not installed",
             "2:a name, options or a kubeconfig that cannot be used; or another name was typed",

@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
                     + " set them again; --reset-values starts from the chart's defaults. A larger `storage` enlarges the volumes without a restart. A change that Kubernetes does"
                     + " not allow, such as a smaller volume, is refused before anything is changed."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:changed, or nothing to change; all members serve, and a write was acknowledged",
             "2:values, a name, options or a kubeconfig that cannot be used; a change that cannot work; or not confirmed",

@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
                     + " to install with. Give the name, the namespace and the values that `install` will get. The"
                     + " command changes nothing, and asks the cluster only for the nodes' kubernetes.io/hostname labels."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:printed",
             "2:values, a name, options or a kubeconfig that cannot be used; an unknown node, or too few nodes"

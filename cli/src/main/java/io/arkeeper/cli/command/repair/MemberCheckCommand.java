@@ -26,7 +26,6 @@ import picocli.CommandLine.Spec;
                     + " little memory even for large data. In a pod: kubectl exec POD -- zkJava.sh"
                     + " io.arkeeper.member.Main check",
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:no damage; files that an interruption left incomplete are not damaged",
             "2:a directory or options that cannot be used",

@@ -1,24 +1,17 @@
 package io.arkeeper.cli.command.repair;
 
 import io.arkeeper.cli.command.CliContext;
+import io.arkeeper.cli.command.CommandGroup;
 import io.arkeeper.cli.command.Subcommands;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Commands for the data of one member. */
 @Command(
         name = "member",
-        description = "Check one member's data, export an earlier copy, or resync or replace the member.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
-public final class MemberCommand implements Runnable {
-
-    @Spec
-    CommandSpec spec;
+        description = "Check one member's data, export an earlier copy, or resync or replace the member.")
+public final class MemberCommand extends CommandGroup {
 
     private MemberCommand() {}
 
@@ -31,10 +24,5 @@ public final class MemberCommand implements Runnable {
                 .with("replace", MemberReplaceCommand.class, () -> new MemberReplaceCommand(cli))
                 .with("resync", MemberResyncCommand.class, () -> new MemberResyncCommand(cli))
                 .addTo(new CommandLine(new MemberCommand()), arguments);
-    }
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "no command given");
     }
 }

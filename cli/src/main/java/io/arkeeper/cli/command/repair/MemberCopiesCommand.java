@@ -20,7 +20,6 @@ import picocli.CommandLine.Mixin;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:the copies of all members are listed",
             "2:a name, options or a kubeconfig that cannot be used",

@@ -24,7 +24,6 @@ import picocli.CommandLine.Spec;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:exported",
             "2:a pod, a copy, a folder, a name, options or a kubeconfig that cannot be used",

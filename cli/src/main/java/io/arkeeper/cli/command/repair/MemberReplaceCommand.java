@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
                     + " keeps its volume if that can move; otherwise its claims are deleted and the leader sends a full copy. After an"
                     + " interruption the same command continues. It needs to list nodes and to get PersistentVolumes."
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:the member serves again",
             "2:a pod, a name, options or a kubeconfig that cannot be used; or not confirmed",

@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:it serves again",
             "2:a pod, a name, options or a kubeconfig that cannot be used; or earlier copies are in the way",

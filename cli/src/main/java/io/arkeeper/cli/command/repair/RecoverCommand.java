@@ -38,7 +38,6 @@ import picocli.CommandLine.Option;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:all members serve again",
             "2:it is refused, was not confirmed, or options or a kubeconfig cannot be used",

@@ -107,8 +107,7 @@ public final class Main extends CommandGroup {
                 .group(
                         "image",
                         ImageCommand.class,
-                        arguments ->
-                                ImageCommand.with(cli.installation().member().home(), System.getenv()))
+                        arguments -> ImageCommand.with(cli.installation().member(), System.getenv()))
                 .group(
                         "bundle",
                         BundleCommand.class,

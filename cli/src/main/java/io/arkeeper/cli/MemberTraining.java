@@ -18,7 +18,7 @@ public final class MemberTraining {
     private MemberTraining() {}
 
     public static void main(String[] arguments) throws IOException {
-        train(Installation.of(System.getProperties()).member());
+        train(new MemberDistribution(Installation.of(System.getProperties()).member()));
     }
 
     /** Writes the cache unless it is up to date. Other processes wait for the first one. */

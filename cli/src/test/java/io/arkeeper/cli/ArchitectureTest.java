@@ -63,6 +63,7 @@ final class ArchitectureTest {
                 .resideInAnyPackage(
                         "io.arkeeper.cli.kube..",
                         "io.arkeeper.cli.helm",
+                        "io.arkeeper.cli.operation",
                         "io.arkeeper.cli.operation.release",
                         "io.arkeeper.cli.operation.adopt.kube",
                         "io.arkeeper.cli.command.release")

@@ -11,7 +11,6 @@ import io.arkeeper.cli.kube.api.Cluster.PodName;
 import io.arkeeper.cli.kube.client.Fabric8Cluster;
 import io.arkeeper.cli.kube.client.Kubeconfig;
 import io.arkeeper.cli.kube.client.KubeconfigFiles;
-import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.cli.operation.Installation;
 import io.arkeeper.cli.testing.UnpackedReport;
@@ -80,10 +79,7 @@ final class RealClusterIT {
     private Run run(KubeconfigFiles kubeconfigs, String typed, List<String> words) {
         CliContext cli = new CliContext(
                 new Installation(
-                        "arkeeper",
-                        Path.of("..", "charts", "zookeeper"),
-                        new MemberDistribution(Path.of("no-member")),
-                        library()),
+                        "arkeeper", Path.of("..", "charts", "zookeeper"), Path.of("no-member"), library(), false),
                 new StateHome(state),
                 new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
                 false,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.bundle.DiscardingRegistry;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.operation.Installation;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,10 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RehearsalTest {
 
     private static final Installation INSTALLATION = new Installation(
-            "arkeeper",
-            Path.of("..", "charts", "zookeeper"),
-            new MemberDistribution(Path.of("no-member")),
-            Optional.empty());
+            "arkeeper", Path.of("..", "charts", "zookeeper"), Path.of("no-member"), Optional.empty(), false);
 
     @TempDir
     private Path folder;

@@ -3,7 +3,6 @@ package io.arkeeper.cli;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.client.KubeconfigFiles;
-import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.cli.operation.Installation;
 import java.io.ByteArrayInputStream;
@@ -31,7 +30,7 @@ public record Run(int exitCode, String out, String err) {
 
     public static CliContext context(Path state, Path chart, Path member, String typed) {
         return new CliContext(
-                new Installation("arkeeper", chart, new MemberDistribution(member), Optional.empty()),
+                new Installation("arkeeper", chart, member, Optional.empty(), false),
                 new StateHome(state),
                 new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
                 false,

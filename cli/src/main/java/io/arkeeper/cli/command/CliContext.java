@@ -6,6 +6,7 @@ import io.arkeeper.cli.kube.client.Fabric8Cluster;
 import io.arkeeper.cli.kube.client.Kubeconfig;
 import io.arkeeper.cli.kube.client.KubeconfigFiles;
 import io.arkeeper.cli.local.LocalEnsemble;
+import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.cli.operation.Installation;
 import io.arkeeper.cli.operation.Listener;
@@ -49,6 +50,6 @@ public record CliContext(
     }
 
     public LocalEnsemble local(ReleaseName name) {
-        return new LocalEnsemble(name, state, installation.member(), installation.command());
+        return new LocalEnsemble(name, state, new MemberDistribution(installation.member()), installation.command());
     }
 }

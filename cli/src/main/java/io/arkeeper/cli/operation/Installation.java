@@ -1,7 +1,6 @@
 package io.arkeeper.cli.operation;
 
 import io.arkeeper.cli.helm.ChartRenderer;
-import io.arkeeper.cli.local.MemberDistribution;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
@@ -11,23 +10,17 @@ import java.util.Properties;
  *
  * @param command how the user calls this program, for messages
  * @param chart the directory of the chart
- * @param member the member as it was built
+ * @param member the directory of the built member
  * @param helmLibrary Helm's unpacked library, if the build has unpacked it
  * @param fromBundle whether it is from a bundle, which has the member program only in its image
  */
-public record Installation(
-        String command, Path chart, MemberDistribution member, Optional<Path> helmLibrary, boolean fromBundle) {
-
-    /** For a source checkout. */
-    public Installation(String command, Path chart, MemberDistribution member, Optional<Path> helmLibrary) {
-        this(command, chart, member, helmLibrary, false);
-    }
+public record Installation(String command, Path chart, Path member, Optional<Path> helmLibrary, boolean fromBundle) {
 
     public static Installation of(Properties properties) {
         return new Installation(
                 properties.getProperty("arkeeper.command", "arkeeper"),
                 path(properties, "arkeeper.chart").orElse(Path.of("charts", "zookeeper")),
-                new MemberDistribution(path(properties, "arkeeper.member").orElse(Path.of("member", "target", "dist"))),
+                path(properties, "arkeeper.member").orElse(Path.of("member", "target", "dist")),
                 path(properties, "arkeeper.helm"),
                 Boolean.parseBoolean(properties.getProperty("arkeeper.from-bundle")));
     }

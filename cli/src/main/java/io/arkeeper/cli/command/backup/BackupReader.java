@@ -6,6 +6,7 @@ import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.backup.BackupSource;
 import io.arkeeper.cli.operation.backup.BackupTasks;
@@ -30,7 +31,8 @@ record BackupReader(CliContext cli, ReleaseName name, TargetOptions where, Backu
                         e.getMessage(),
                         "to read a backup without an ensemble, give its folder: --from PATH");
             }
-            return reading.with(BackupTasks.onThisMachine(cli.installation().member(), source, listener));
+            return reading.with(BackupTasks.onThisMachine(
+                    new MemberDistribution(cli.installation().member()), source, listener));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.OutputOption;
 import io.arkeeper.cli.ensemble.Streams;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.operation.repair.DatabaseCheck;
 import io.arkeeper.cli.terminal.TextOutput;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ final class MemberCheckCommand implements Callable<Integer> {
                 new TextOutput(spec.commandLine().getOut()),
                 new TextOutput(spec.commandLine().getErr()));
         return switch (new DatabaseCheck(directories, txnLog, output.isJson())
-                .run(cli.installation().member(), report)) {
+                .run(new MemberDistribution(cli.installation().member()), report)) {
             case SOUND -> ExitCode.OK;
             case DAMAGED -> ExitCode.NOT_VERIFIED;
             case NO_DATABASE -> ExitCode.BAD_INPUT;

@@ -4,6 +4,7 @@ import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.LocalEnsemble;
+import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.NoInstance;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.cli.operation.Installation;
@@ -142,7 +143,8 @@ public record LocalAdoption(Installation installation, StateHome state, AdoptReq
     }
 
     private Ensemble ensemble() {
-        return new LocalEnsemble(request.name(), state, installation.member(), installation.command());
+        return new LocalEnsemble(
+                request.name(), state, new MemberDistribution(installation.member()), installation.command());
     }
 
     private String line(String command) {

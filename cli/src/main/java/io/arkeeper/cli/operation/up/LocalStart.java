@@ -8,6 +8,7 @@ import io.arkeeper.cli.helm.ChartValues;
 import io.arkeeper.cli.local.ClientCredentials;
 import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.InstanceDirectory;
+import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.cli.local.Subnet;
 import io.arkeeper.cli.local.release.ExtraCertificateNames;
@@ -180,11 +181,11 @@ public record LocalStart(Installation installation, StateHome state, ReleaseName
                     "this command is from a bundle, which has the member program only in its image, so no member can run here; use ./arkeeper of a checkout, or '%s' on a cluster"
                             .formatted(installation.line("install " + name)));
         }
-        if (!installation.member().isBuilt()) {
+        if (!new MemberDistribution(installation.member()).isBuilt()) {
             throw new CommandFailure(
                     ExitCode.CANNOT_RUN_HERE,
                     "the member is not in %s; build it with 'make build', or start this program with ./arkeeper"
-                            .formatted(installation.member().home()));
+                            .formatted(installation.member()));
         }
     }
 }

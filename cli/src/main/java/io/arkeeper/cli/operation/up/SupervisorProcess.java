@@ -39,7 +39,7 @@ final class SupervisorProcess {
                 System.getProperty("java.class.path"),
                 Supervisor.class.getName(),
                 directory.root().toString(),
-                installation.member().home().toString());
+                installation.member().toString());
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.root().toFile())
                 .redirectErrorStream(true)

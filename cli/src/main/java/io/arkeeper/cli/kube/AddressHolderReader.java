@@ -3,6 +3,7 @@ package io.arkeeper.cli.kube;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.ensemble.AddressHolders;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.core.json.Tree;
@@ -16,11 +17,12 @@ import java.util.stream.Stream;
 
 /** Lists the pods of all namespaces with their addresses; those of one namespace if the user may see no more. */
 public record AddressHolderReader(Cluster cluster, String namespace) {
-    private static final String PAGE = "pods?limit=500";
+    private static final String PAGE = "?limit=500";
 
     public AddressHolders read() {
         try {
-            return ClusterFailure.unlessForbidden(() -> new AddressHolders(pods("/api/v1/" + PAGE), Optional.empty()))
+            return ClusterFailure.unlessForbidden(
+                            () -> new AddressHolders(pods(ApiResource.PODS.path() + PAGE), Optional.empty()))
                     .orElseGet(this::ofOwnNamespace);
         } catch (ClusterFailure e) {
             return new AddressHolders(
@@ -30,7 +32,7 @@ public record AddressHolderReader(Cluster cluster, String namespace) {
 
     private AddressHolders ofOwnNamespace() {
         return new AddressHolders(
-                pods("/api/v1/namespaces/%s/%s".formatted(namespace, PAGE)),
+                pods(ApiResource.PODS.path(namespace) + PAGE),
                 Optional.of("Only clients in namespace %s have names, because you may not list pods in all namespaces."
                         .formatted(namespace)));
     }

@@ -16,6 +16,7 @@ import io.arkeeper.cli.ensemble.doctor.Diagnosis;
 import io.arkeeper.cli.ensemble.status.StatusReport;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster.PodName;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.doctor.Doctor;
@@ -196,9 +197,8 @@ public final class KubernetesEnsemble implements Ensemble {
 
     @Override
     public void restart(List<String> pods) {
-        pods.parallelStream().forEach(pod -> connection
-                .cluster()
-                .delete("/api/v1/namespaces/%s/pods/%s".formatted(connection.namespace(), pod)));
+        pods.parallelStream()
+                .forEach(pod -> connection.cluster().delete(ApiResource.PODS.path(connection.namespace(), pod)));
     }
 
     @Override

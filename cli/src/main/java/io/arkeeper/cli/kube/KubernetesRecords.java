@@ -33,13 +33,13 @@ import java.util.stream.Stream;
 
 /** Reads the objects, events, logs and Secrets of a release from the API server. */
 final class KubernetesRecords implements EnsembleRecords {
-    private static final ApiResource SETS = new ApiResource("apps", "v1", "statefulsets");
-    private static final ApiResource PODS = core("pods");
-    private static final ApiResource CLAIMS = core("persistentvolumeclaims");
-    private static final ApiResource SERVICES = core("services");
-    private static final ApiResource SECRETS = core("secrets");
     private static final List<ApiResource> KINDS = List.of(
-            SETS, PODS, CLAIMS, SERVICES, core("configmaps"), new ApiResource("policy", "v1", "poddisruptionbudgets"));
+            ApiResource.STATEFUL_SETS,
+            ApiResource.PODS,
+            ApiResource.CLAIMS,
+            ApiResource.SERVICES,
+            ApiResource.CONFIG_MAPS,
+            ApiResource.BUDGETS);
     private static final Set<String> SECRET_REFERENCES =
             Set.of("secret", "secretRef", "secretKeyRef", "imagePullSecrets");
     private static final int MOST_LINES = 20_000;
@@ -53,10 +53,6 @@ final class KubernetesRecords implements EnsembleRecords {
     KubernetesRecords(Connection connection, ReleaseName name) {
         this.connection = connection;
         this.name = name;
-    }
-
-    private static ApiResource core(String plural) {
-        return new ApiResource("", "v1", plural);
     }
 
     @Override
@@ -86,12 +82,12 @@ final class KubernetesRecords implements EnsembleRecords {
     @Override
     public List<Tree> events() {
         Set<String> objects = new TreeSet<>(Set.of(name + "-zookeeper")); // its events outlast a StatefulSet
-        for (Tree set : permitted(SETS)) {
+        for (Tree set : permitted(ApiResource.STATEFUL_SETS)) {
             objects.add(nameOf(set));
             IntStream.range(0, set.tree("spec").number("replicas", 1))
                     .forEach(ordinal -> objects.add(nameOf(set) + "-" + ordinal));
         }
-        Stream.of(PODS, CLAIMS, SERVICES)
+        Stream.of(ApiResource.PODS, ApiResource.CLAIMS, ApiResource.SERVICES)
                 .flatMap(kind -> permitted(kind).stream())
                 .forEach(object -> objects.add(nameOf(object)));
         return objects.stream().map(object -> ask(() -> eventsOf(object))).toList().stream()
@@ -100,7 +96,8 @@ final class KubernetesRecords implements EnsembleRecords {
     }
 
     private List<Tree> eventsOf(String object) {
-        String path = core("events").path(connection.namespace()) + "?fieldSelector=involvedObject.name%3D" + object;
+        String path =
+                ApiResource.EVENTS.path(connection.namespace()) + "?fieldSelector=involvedObject.name%3D" + object;
         return connection.cluster().list(path).stream()
                 .filter(event -> EventView.of(event).object().equals(object))
                 .toList();
@@ -109,7 +106,7 @@ final class KubernetesRecords implements EnsembleRecords {
     @Override
     public Map<String, Supplier<LogTail>> logs() {
         Map<String, Supplier<LogTail>> logs = new TreeMap<>();
-        for (Tree object : list(PODS)) {
+        for (Tree object : list(ApiResource.PODS)) {
             PodView pod = PodView.of(object);
             String container = MemberContainer.in(object.tree("spec").trees("containers"))
                     .flatMap(found -> found.text("name"))
@@ -132,7 +129,7 @@ final class KubernetesRecords implements EnsembleRecords {
                     .cluster()
                     .text("%s/log?container=%s&previous=%s&tailLines=%d&limitBytes=%d"
                             .formatted(
-                                    PODS.path(connection.namespace(), pod.name()),
+                                    ApiResource.PODS.path(connection.namespace(), pod.name()),
                                     container,
                                     previous,
                                     lines,
@@ -147,10 +144,10 @@ final class KubernetesRecords implements EnsembleRecords {
     @Override
     public Map<String, Supplier<List<byte[]>>> secrets() {
         Map<String, Boolean> required = new TreeMap<>();
-        Stream.of(SETS, PODS)
+        Stream.of(ApiResource.STATEFUL_SETS, ApiResource.PODS)
                 .flatMap(kind -> permitted(kind).stream())
                 .forEach(object -> addReferences("", object.tree("spec").asMap(), required));
-        permitted(SECRETS).forEach(secret -> required.put(nameOf(secret), true));
+        permitted(ApiResource.SECRETS).forEach(secret -> required.put(nameOf(secret), true));
         Map<String, Supplier<List<byte[]>>> secrets = new TreeMap<>();
         required.forEach((secret, mustExist) -> secrets.put(secret, () -> entries(secret, mustExist)));
         return secrets;
@@ -173,7 +170,7 @@ final class KubernetesRecords implements EnsembleRecords {
     }
 
     private List<byte[]> entries(String secret, boolean mustExist) {
-        Optional<Tree> found = connection.cluster().get(SECRETS.path(connection.namespace(), secret));
+        Optional<Tree> found = connection.cluster().get(ApiResource.SECRETS.path(connection.namespace(), secret));
         if (found.isEmpty() && mustExist) {
             throw new CommandFailure(ExitCode.CLUSTER_FAILED, "it does not exist");
         }

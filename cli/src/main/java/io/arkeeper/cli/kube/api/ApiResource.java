@@ -11,6 +11,23 @@ import java.util.Locale;
  */
 public record ApiResource(String group, String version, String plural) {
 
+    public static final ApiResource PODS = new ApiResource("", "v1", "pods");
+    public static final ApiResource SERVICES = new ApiResource("", "v1", "services");
+    public static final ApiResource CONFIG_MAPS = new ApiResource("", "v1", "configmaps");
+    public static final ApiResource SECRETS = new ApiResource("", "v1", "secrets");
+    public static final ApiResource CLAIMS = new ApiResource("", "v1", "persistentvolumeclaims");
+    public static final ApiResource VOLUMES = new ApiResource("", "v1", "persistentvolumes");
+    public static final ApiResource NODES = new ApiResource("", "v1", "nodes");
+    public static final ApiResource NAMESPACES = new ApiResource("", "v1", "namespaces");
+    public static final ApiResource EVENTS = new ApiResource("", "v1", "events");
+    public static final ApiResource QUOTAS = new ApiResource("", "v1", "resourcequotas");
+    public static final ApiResource STATEFUL_SETS = new ApiResource("apps", "v1", "statefulsets");
+    public static final ApiResource BUDGETS = new ApiResource("policy", "v1", "poddisruptionbudgets");
+    public static final ApiResource STORAGE_CLASSES = new ApiResource("storage.k8s.io", "v1", "storageclasses");
+    public static final ApiResource PRIORITY_CLASSES = new ApiResource("scheduling.k8s.io", "v1", "priorityclasses");
+    public static final ApiResource ENDPOINT_SLICES = new ApiResource("discovery.k8s.io", "v1", "endpointslices");
+    public static final ApiResource NETWORK_POLICIES = new ApiResource("networking.k8s.io", "v1", "networkpolicies");
+
     /** The resource of a rendered object. */
     public static ApiResource of(Tree object) {
         String[] parts = object.requiredText("apiVersion").split("/", 2);
@@ -39,6 +56,11 @@ public record ApiResource(String group, String version, String plural) {
     /** The path of the objects in all namespaces. */
     public String path() {
         return root() + "/" + plural;
+    }
+
+    /** The path of one object that belongs to no namespace, such as a node. */
+    public String clusterPath(String name) {
+        return path() + "/" + name;
     }
 
     private String root() {

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.objects;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,6 @@ public record EnsembleSet(
     public static final String ROLL = "arkeeper.io/roll";
 
     private static final String COMPONENT = "app.kubernetes.io/component";
-
-    public static final String PATH = "/apis/apps/v1/namespaces/%s/statefulsets";
 
     public static EnsembleSet of(Tree set) {
         Tree spec = set.tree("spec");
@@ -96,7 +95,7 @@ public record EnsembleSet(
 
     /** Its path on the API server. */
     public String path(String namespace) {
-        return PATH.formatted(namespace) + "/" + name;
+        return ApiResource.STATEFUL_SETS.path(namespace, name);
     }
 
     public int httpPort() {

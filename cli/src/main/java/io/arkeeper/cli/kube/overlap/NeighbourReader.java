@@ -5,6 +5,7 @@ import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
 import static io.arkeeper.cli.kube.api.ClusterFailure.unlessForbidden;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.overlap.Neighbours.Pod;
@@ -26,15 +27,15 @@ public record NeighbourReader(Cluster cluster, String namespace) {
 
     /** The unfinished pods of all namespaces; empty if the user may not list them. */
     public Optional<List<Tree>> allPods() {
-        return unlessForbidden(() -> cluster.list("/api/v1/pods" + UNFINISHED));
+        return unlessForbidden(() -> cluster.list(ApiResource.PODS.path() + UNFINISHED));
     }
 
     /** @param allPods the result of {@link #allPods()}, which is large; no pods if other namespaces do not matter */
     public Neighbours read(Supplier<Optional<List<Tree>>> allPods) {
         Map<SelectingKind, CompletableFuture<Optional<List<Tree>>>> asked = new EnumMap<>(SelectingKind.class);
         Stream.of(SelectingKind.values()).forEach(kind -> asked.put(kind, ask(() -> list(kind))));
-        CompletableFuture<Optional<List<Tree>>> here = ask(
-                () -> unlessForbidden(() -> cluster.list("/api/v1/namespaces/" + namespace + "/pods" + UNFINISHED)));
+        CompletableFuture<Optional<List<Tree>>> here =
+                ask(() -> unlessForbidden(() -> cluster.list(ApiResource.PODS.path(namespace) + UNFINISHED)));
         CompletableFuture<Optional<Map<String, String>>> labels = ask(() -> unlessForbidden(this::namespaceLabels));
         Optional<List<Tree>> everywhere = allPods.get();
 
@@ -57,8 +58,7 @@ public record NeighbourReader(Cluster cluster, String namespace) {
 
     /** The StatefulSet that the release adopts or has adopted, by the record of {@code adopt}. */
     public Predecessor predecessor(String release) {
-        return unlessForbidden(
-                        () -> cluster.get("/api/v1/namespaces/%s/configmaps/%s-adoption".formatted(namespace, release)))
+        return unlessForbidden(() -> cluster.get(ApiResource.CONFIG_MAPS.path(namespace, release + "-adoption")))
                 .flatMap(found -> found)
                 .flatMap(found -> found.tree("data").text("adoption.json"))
                 .flatMap(NeighbourReader::oldSet)
@@ -75,7 +75,7 @@ public record NeighbourReader(Cluster cluster, String namespace) {
     }
 
     private Map<String, String> namespaceLabels() {
-        return cluster.get("/api/v1/namespaces/" + namespace)
+        return cluster.get(ApiResource.NAMESPACES.clusterPath(namespace))
                 .map(found -> found.tree("metadata").textsByKey("labels"))
                 .orElse(Map.of(Neighbours.NAMESPACE_NAME, namespace));
     }

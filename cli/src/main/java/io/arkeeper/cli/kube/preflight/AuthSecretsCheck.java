@@ -2,6 +2,7 @@ package io.arkeeper.cli.kube.preflight;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
@@ -58,7 +59,7 @@ public final class AuthSecretsCheck {
 
     private Check check(String kind, String name, Optional<String> caller) {
         try {
-            Optional<Tree> secret = cluster.get("/api/v1/namespaces/%s/secrets/%s".formatted(namespace, name));
+            Optional<Tree> secret = cluster.get(ApiResource.SECRETS.path(namespace, name));
             if (secret.isEmpty()) {
                 return new Fail(
                         SUBJECT,

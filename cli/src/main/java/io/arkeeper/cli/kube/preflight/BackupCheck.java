@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.release.RenderedManifest;
@@ -58,7 +59,7 @@ public record BackupCheck(Cluster cluster, String namespace) {
 
     private Check check(String kind, String name, Function<Tree, Check> judge) {
         try {
-            return cluster.get("/api/v1/namespaces/%s/%ss/%s".formatted(namespace, kind.toLowerCase(Locale.ROOT), name))
+            return cluster.get(new ApiResource("", "v1", kind.toLowerCase(Locale.ROOT) + "s").path(namespace, name))
                     .map(judge)
                     .orElseGet(() -> new Check.Fail(
                             SUBJECT,

@@ -4,6 +4,7 @@ import static io.arkeeper.cli.ensemble.ParallelRequests.answer;
 import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
 import static io.arkeeper.cli.kube.api.ClusterFailure.unlessForbidden;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.KubernetesVersion;
 import io.arkeeper.cli.kube.objects.ClaimView;
@@ -48,27 +49,28 @@ public final class FactsReader {
     public ClusterFacts read(Requirements needs, Supplier<Optional<HelmRelease>> release) {
         CompletableFuture<String> version = ask(() -> KubernetesVersion.of(cluster));
         CompletableFuture<Optional<Optional<Tree>>> space =
-                ask(() -> unlessForbidden(() -> cluster.get("/api/v1/namespaces/" + namespace)));
+                ask(() -> unlessForbidden(() -> cluster.get(ApiResource.NAMESPACES.clusterPath(namespace))));
         CompletableFuture<Optional<List<Node>>> nodes = ask(() -> nodes(needs));
         CompletableFuture<Optional<List<StorageClass>>> classes =
-                ask(() -> unlessForbidden(() -> cluster.list("/apis/storage.k8s.io/v1/storageclasses").stream()
+                ask(() -> unlessForbidden(() -> cluster.list(ApiResource.STORAGE_CLASSES.path()).stream()
                         .map(FactsReader::storageClass)
                         .toList()));
         CompletableFuture<Optional<List<Quota>>> quotas =
-                ask(() -> unlessForbidden(() -> cluster.list(here("resourcequotas")).stream()
+                ask(() -> unlessForbidden(() -> cluster.list(ApiResource.QUOTAS.path(namespace)).stream()
                         .map(FactsReader::quota)
                         .toList()));
         CompletableFuture<Optional<String>> usualPriority = ask(this::usualPriorityClass);
         CompletableFuture<Optional<List<ClaimView>>> claims =
-                ask(() -> unlessForbidden(() -> cluster.list(here("persistentvolumeclaims")).stream()
+                ask(() -> unlessForbidden(() -> cluster.list(ApiResource.CLAIMS.path(namespace)).stream()
                         .map(ClaimView::of)
                         .toList()));
-        CompletableFuture<Optional<Boolean>> dns = ask(() -> unlessForbidden(() ->
-                cluster.get("/api/v1/namespaces/kube-system/services/kube-dns").isPresent()));
+        CompletableFuture<Optional<Boolean>> dns =
+                ask(() -> unlessForbidden(() -> cluster.get(ApiResource.SERVICES.path("kube-system", "kube-dns"))
+                        .isPresent()));
         CompletableFuture<Optional<HelmRelease>> known = ask(release);
         CompletableFuture<Optional<Boolean>> deletesClaims = ask(() -> unlessForbidden(() -> cluster
-                .list("/apis/apps/v1/namespaces/%s/statefulsets?fieldSelector=metadata.name%%3D%s"
-                        .formatted(namespace, needs.statefulSet()))
+                .list(ApiResource.STATEFUL_SETS.path(namespace) + "?fieldSelector=metadata.name%3D"
+                        + needs.statefulSet())
                 .stream()
                 .map(EnsembleSet::of)
                 .anyMatch(EnsembleSet::deletesItsClaims)));
@@ -98,22 +100,16 @@ public final class FactsReader {
     }
 
     private Optional<String> usualPriorityClass() {
-        return unlessForbidden(() -> cluster.list("/apis/scheduling.k8s.io/v1/priorityclasses"))
-                .orElse(List.of())
-                .stream()
+        return unlessForbidden(() -> cluster.list(ApiResource.PRIORITY_CLASSES.path())).orElse(List.of()).stream()
                 .filter(found -> found.isTrue("globalDefault"))
                 .map(found -> found.tree("metadata").requiredText("name"))
                 .findFirst();
     }
 
-    private String here(String resource) {
-        return "/api/v1/namespaces/%s/%s".formatted(namespace, resource);
-    }
-
     /** The nodes alone, without what members have requested on them; empty if the user may not list them. */
     public Optional<List<Node>> nodes(Requirements needs) {
         CompletableFuture<Optional<List<Tree>>> pods = allPods();
-        Optional<List<Tree>> nodes = unlessForbidden(() -> cluster.list("/api/v1/nodes"));
+        Optional<List<Tree>> nodes = unlessForbidden(() -> cluster.list(ApiResource.NODES.path()));
         Optional<List<Tree>> others = answer(pods)
                 .map(all -> all.stream().filter(pod -> !isOwn(pod, needs)).toList());
         return nodes.map(list -> list.stream().map(node -> node(node, others)).toList());
@@ -188,7 +184,8 @@ public final class FactsReader {
     private Map<String, Optional<Tree>> secrets(Requirements needs) {
         Map<String, Optional<Tree>> found = new LinkedHashMap<>();
         for (String secret : needs.pullSecrets()) {
-            Optional<Optional<Tree>> seen = unlessForbidden(() -> cluster.get(here("secrets/" + secret)));
+            Optional<Optional<Tree>> seen =
+                    unlessForbidden(() -> cluster.get(ApiResource.SECRETS.path(namespace, secret)));
             // without the permission to read it, it is not known to be missing
             if (seen.isEmpty() || seen.get().isPresent()) {
                 found.put(secret, seen.flatMap(there -> there));

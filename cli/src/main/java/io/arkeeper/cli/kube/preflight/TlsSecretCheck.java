@@ -2,6 +2,7 @@ package io.arkeeper.cli.kube.preflight;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
@@ -75,7 +76,7 @@ public final class TlsSecretCheck {
 
     private Check check(Cluster cluster, String name, List<String> hosts, Instant now) {
         try {
-            Optional<Tree> secret = cluster.get("/api/v1/namespaces/%s/secrets/%s".formatted(namespace, name));
+            Optional<Tree> secret = cluster.get(ApiResource.SECRETS.path(namespace, name));
             return secret.map(found -> check(name, found.textsByKey("data"), hosts, now))
                     .orElseGet(() -> new Fail(
                             SUBJECT,

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.release;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.objects.AppLabel;
 import io.arkeeper.core.json.Tree;
@@ -45,9 +46,7 @@ public final class ChartSecrets {
 
     /** The names of a release's Secrets in the cluster. They stay when the release is uninstalled. */
     public static List<String> namesOf(String release, String namespace, Cluster cluster) {
-        return cluster
-                .list("/api/v1/namespaces/%s/secrets?%s".formatted(namespace, AppLabel.selector(release)))
-                .stream()
+        return cluster.list(ApiResource.SECRETS.path(namespace) + "?" + AppLabel.selector(release)).stream()
                 .filter(secret -> annotation(secret, WHAT).isPresent())
                 .map(ChartSecrets::name)
                 .toList();

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.release;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -61,12 +62,12 @@ public record HelmRelease(
 
     /** The path of the Secrets of all revisions of a release. */
     public static String path(String namespace, String name) {
-        return "/api/v1/namespaces/%s/secrets?labelSelector=owner%%3Dhelm,name%%3D%s".formatted(namespace, name);
+        return ApiResource.SECRETS.path(namespace) + "?labelSelector=owner%3Dhelm,name%3D" + name;
     }
 
     /** The path of this revision's own Secret. */
     public String secret(String namespace, String name) {
-        return "/api/v1/namespaces/%s/secrets/sh.helm.release.v1.%s.v%d".formatted(namespace, name, revision);
+        return ApiResource.SECRETS.path(namespace, "sh.helm.release.v1." + name + ".v" + revision);
     }
 
     public static Optional<HelmRelease> newestOf(List<Tree> secrets) {

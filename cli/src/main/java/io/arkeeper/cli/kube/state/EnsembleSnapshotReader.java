@@ -67,10 +67,9 @@ public final class EnsembleSnapshotReader {
     /** A complete snapshot. */
     public EnsembleSnapshot read() {
         CompletableFuture<List<Tree>> objects = ask(this::objects);
-        CompletableFuture<Optional<Tree>> budget =
-                ask(() -> cluster.list(of("/apis/policy/v1/namespaces/%s/poddisruptionbudgets")).stream()
-                        .filter(found -> !EnsembleSet.isForObservers(found))
-                        .findFirst());
+        CompletableFuture<Optional<Tree>> budget = ask(() -> cluster.list(of(ApiResource.BUDGETS)).stream()
+                .filter(found -> !EnsembleSet.isForObservers(found))
+                .findFirst());
         CompletableFuture<Optional<HelmRelease>> release = ask(this::release);
         EnsembleSnapshot members = members(objects);
         return members.with(
@@ -99,18 +98,16 @@ public final class EnsembleSnapshotReader {
     }
 
     private List<Tree> objects() {
-        return cluster.list(of(EnsembleSet.PATH));
+        return cluster.list(of(ApiResource.STATEFUL_SETS));
     }
 
     private EnsembleSnapshot members(CompletableFuture<List<Tree>> objects) {
-        CompletableFuture<List<PodView>> pods = ask(() -> cluster.list(of("/api/v1/namespaces/%s/pods")).stream()
-                .map(PodView::of)
+        CompletableFuture<List<PodView>> pods = ask(() ->
+                cluster.list(of(ApiResource.PODS)).stream().map(PodView::of).toList());
+        CompletableFuture<List<ClaimView>> claims = ask(() -> cluster.list(of(ApiResource.CLAIMS)).stream()
+                .map(ClaimView::of)
+                .sorted(Comparator.comparingInt(ClaimView::ordinal).thenComparing(ClaimView::name))
                 .toList());
-        CompletableFuture<List<ClaimView>> claims =
-                ask(() -> cluster.list(of("/api/v1/namespaces/%s/persistentvolumeclaims")).stream()
-                        .map(ClaimView::of)
-                        .sorted(Comparator.comparingInt(ClaimView::ordinal).thenComparing(ClaimView::name))
-                        .toList());
         List<EnsembleSet> sets = answer(objects).stream().map(EnsembleSet::of).toList();
         CompletableFuture<List<EventView>> events = ask(() -> events(sets, answer(pods), answer(claims)));
         List<CompletableFuture<PodView>> placed = answer(pods).stream()
@@ -139,7 +136,7 @@ public final class EnsembleSnapshotReader {
     private PodView withNode(PodView pod) {
         return pod.node()
                 .filter(_ -> !pod.ready() || pod.deleting())
-                .flatMap(node -> ClusterFailure.unlessForbidden(() -> cluster.get("/api/v1/nodes/" + node)))
+                .flatMap(node -> ClusterFailure.unlessForbidden(() -> cluster.get(ApiResource.NODES.clusterPath(node))))
                 .flatMap(node -> node)
                 .map(pod::on)
                 .orElse(pod);
@@ -154,10 +151,9 @@ public final class EnsembleSnapshotReader {
             return pod;
         }
         boolean isPrevious = pod.startedAt().isPresent() || pod.waiting().isPresent();
-        String path = "/api/v1/namespaces/%s/pods/%s/log?container=%s&previous=%s&tailLines=%d&limitBytes=%d"
+        String path = "%s/log?container=%s&previous=%s&tailLines=%d&limitBytes=%d"
                 .formatted(
-                        namespace,
-                        pod.name(),
+                        ApiResource.PODS.path(namespace, pod.name()),
                         MemberContainer.NAME,
                         isPrevious,
                         OutOfMemory.MAX_LINES,
@@ -177,9 +173,8 @@ public final class EnsembleSnapshotReader {
                 claims.stream().filter(claim -> !claim.isBound()).map(ClaimView::name);
         return Stream.of(makers, waiting, unbound)
                 .flatMap(names -> names)
-                .map(object ->
-                        ask(() -> cluster.list("/api/v1/namespaces/%s/events?fieldSelector=involvedObject.name%%3D%s"
-                                .formatted(namespace, object))))
+                .map(object -> ask(() -> cluster.list(
+                        ApiResource.EVENTS.path(namespace) + "?fieldSelector=involvedObject.name%3D" + object)))
                 .toList()
                 .stream()
                 .flatMap(asked -> answer(asked).stream())
@@ -240,8 +235,8 @@ public final class EnsembleSnapshotReader {
         }
     }
 
-    private String of(String path) {
-        return path.formatted(namespace) + "?" + AppLabel.selector(name);
+    private String of(ApiResource kind) {
+        return kind.path(namespace) + "?" + AppLabel.selector(name);
     }
 
     /** A budget sets either the minimum of available pods, or the maximum of unavailable ones. */

@@ -3,6 +3,7 @@ package io.arkeeper.cli.kube.storage;
 import static io.arkeeper.cli.kube.storage.ClaimTemplates.name;
 
 import io.arkeeper.cli.kube.api.AccessReview;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
@@ -99,8 +100,7 @@ final class GrowthCheck {
         if (storageClass.isEmpty()) {
             return Optional.of("Kubernetes enlarges only volumes of a storage class; " + otherwise);
         }
-        return ClusterFailure.unlessForbidden(
-                        () -> cluster.get("/apis/storage.k8s.io/v1/storageclasses/" + storageClass))
+        return ClusterFailure.unlessForbidden(() -> cluster.get(ApiResource.STORAGE_CLASSES.clusterPath(storageClass)))
                 .filter(found -> found.filter(known -> known.isTrue("allowVolumeExpansion"))
                         .isEmpty())
                 .map(found -> found.isEmpty()
@@ -118,8 +118,7 @@ final class GrowthCheck {
                     needs.merge(
                             storageClass + ".storageclass.storage.k8s.io/" + STORAGE, claim.missing(), Quantity::plus);
                 }));
-        return ClusterFailure.unlessForbidden(
-                        () -> cluster.list("/api/v1/namespaces/%s/resourcequotas".formatted(namespace)))
+        return ClusterFailure.unlessForbidden(() -> cluster.list(ApiResource.QUOTAS.path(namespace)))
                 .orElse(List.of())
                 .stream()
                 .flatMap(quota -> Stream.concat(
@@ -168,11 +167,11 @@ final class GrowthCheck {
 
     private Stream<String> dryRuns() {
         Stream<String> ofClaims = small.stream().flatMap(claim -> refusal(() ->
-                        cluster.patch(MemberClaim.RESOURCE.path(namespace, claim.name()) + DRY_RUN, claim.request()))
+                        cluster.patch(ApiResource.CLAIMS.path(namespace, claim.name()) + DRY_RUN, claim.request()))
                 .map(e -> "claim %s: %s".formatted(claim.name(), e.getMessage())));
         // the server looks for the name last, and the old StatefulSet still counts for a quota
         Stream<String> ofSets = plan.setsToReplace().stream().flatMap(set -> refusal(() -> cluster.post(
-                        SetReplacement.SETS.path(namespace) + DRY_RUN,
+                        ApiResource.STATEFUL_SETS.path(namespace) + DRY_RUN,
                         SavedSets.copy(ClaimTemplates.withSizes(set, plan.largerSizes(set)))))
                 .filter(e -> e.code() != CONFLICT && !e.getMessage().contains("exceeded quota"))
                 .map(e -> "StatefulSet %s could not be created again: %s".formatted(name(set), e.getMessage())));

@@ -1,6 +1,5 @@
 package io.arkeeper.cli.kube.storage;
 
-import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.core.json.Tree;
@@ -16,8 +15,6 @@ import java.util.stream.Stream;
  * @param isUsed false if its member was removed
  */
 record MemberClaim(Tree object, String wanted, boolean isUsed) {
-
-    static final ApiResource RESOURCE = new ApiResource("", "v1", "persistentvolumeclaims");
 
     private static final String FILE_SYSTEM = "FileSystemResizePending";
 

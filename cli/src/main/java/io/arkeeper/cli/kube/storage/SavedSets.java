@@ -20,8 +20,7 @@ import java.util.Set;
  */
 record SavedSets(Cluster cluster, String namespace, String release, HelmRelease record) {
 
-    private static final ApiResource CONFIG_MAPS = new ApiResource("", "v1", "configmaps");
-    private static final String SETS = "statefulsets.json";
+    private static final String STATEFUL_SETS = "statefulsets.json";
     private static final String REVISION = "revision";
 
     /** A StatefulSet without the fields that the API server and controllers set. */
@@ -57,7 +56,7 @@ record SavedSets(Cluster cluster, String namespace, String release, HelmRelease 
                     Map.of("items", sets.stream().map(SavedSets::copy).toList()));
             forget();
             cluster.post(
-                    CONFIG_MAPS.path(namespace),
+                    ApiResource.CONFIG_MAPS.path(namespace),
                     Map.of(
                             "apiVersion",
                             "v1",
@@ -66,7 +65,7 @@ record SavedSets(Cluster cluster, String namespace, String release, HelmRelease 
                             "metadata",
                             Map.of("name", name(), "ownerReferences", owners),
                             "data",
-                            Map.of(SETS, json, REVISION, Integer.toString(record.revision()))));
+                            Map.of(STATEFUL_SETS, json, REVISION, Integer.toString(record.revision()))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -78,7 +77,7 @@ record SavedSets(Cluster cluster, String namespace, String release, HelmRelease 
                 .flatMap(found -> found)
                 .map(found -> found.tree("data"))
                 .filter(data -> data.text(REVISION).equals(Optional.of(Integer.toString(record.revision()))))
-                .map(data -> parse(data.requiredText(SETS)))
+                .map(data -> parse(data.requiredText(STATEFUL_SETS)))
                 .orElse(List.of());
     }
 
@@ -88,7 +87,7 @@ record SavedSets(Cluster cluster, String namespace, String release, HelmRelease 
         } catch (IOException e) {
             throw new UnusableContent(
                     "%s in ConfigMap %s is not JSON; delete the ConfigMap, and Helm creates the StatefulSets from the release"
-                            .formatted(SETS, name()));
+                            .formatted(STATEFUL_SETS, name()));
         }
     }
 
@@ -101,6 +100,6 @@ record SavedSets(Cluster cluster, String namespace, String release, HelmRelease 
     }
 
     private String path() {
-        return CONFIG_MAPS.path(namespace, name());
+        return ApiResource.CONFIG_MAPS.path(namespace, name());
     }
 }

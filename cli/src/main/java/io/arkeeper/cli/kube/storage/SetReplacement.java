@@ -27,8 +27,6 @@ import java.util.stream.Stream;
  */
 final class SetReplacement {
 
-    static final ApiResource SETS = new ApiResource("apps", "v1", "statefulsets");
-
     static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final String POLICY = "persistentVolumeClaimRetentionPolicy";
     private static final String OWNERS = "ownerReferences";
@@ -113,14 +111,14 @@ final class SetReplacement {
     }
 
     private List<Tree> ownedClaims(Tree set) {
-        return cluster.list(MemberClaim.RESOURCE.path(namespace)).stream()
+        return cluster.list(ApiResource.CLAIMS.path(namespace)).stream()
                 .filter(claim -> references(claim, set).findAny().isPresent())
                 .toList();
     }
 
     /** The controller does this only for claims that have a pod. */
     private void handOver(Tree claim, Tree old, Tree created) {
-        cluster.get(MemberClaim.RESOURCE.path(namespace, name(claim)))
+        cluster.get(ApiResource.CLAIMS.path(namespace, name(claim)))
                 .filter(now -> uid(now).equals(uid(claim)))
                 .ifPresent(now -> {
                     List<Map<String, Object>> owners = otherOwners(now, created);
@@ -146,7 +144,7 @@ final class SetReplacement {
 
     private void setOwners(Tree claim, List<Map<String, Object>> owners) {
         cluster.patch(
-                MemberClaim.RESOURCE.path(namespace, name(claim)),
+                ApiResource.CLAIMS.path(namespace, name(claim)),
                 Map.of("metadata", Map.of("resourceVersion", version(claim), OWNERS, owners)));
     }
 
@@ -193,7 +191,7 @@ final class SetReplacement {
     private Tree create(Tree set) throws InterruptedException {
         await("a quota has no room for StatefulSet " + name(set), () -> {
             try {
-                cluster.post(SETS.path(namespace) + "?fieldManager=helm", SavedSets.copy(set));
+                cluster.post(ApiResource.STATEFUL_SETS.path(namespace) + "?fieldManager=helm", SavedSets.copy(set));
                 return true;
             } catch (ClusterFailure e) {
                 if (e.getMessage().contains("exceeded quota")) {
@@ -236,7 +234,7 @@ final class SetReplacement {
     }
 
     private String path(Tree set) {
-        return SETS.path(namespace, name(set));
+        return ApiResource.STATEFUL_SETS.path(namespace, name(set));
     }
 
     private static boolean isDeleting(Tree object) {

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.kube.storage;
 
 import io.arkeeper.cli.ensemble.Wait;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.core.json.Tree;
@@ -70,7 +71,7 @@ public final class VolumeGrowth {
     private void enlargeClaims(GrowthPlan plan) {
         plan.claims(allClaims()).stream()
                 .filter(MemberClaim::needsRequest)
-                .forEach(claim -> cluster.patch(MemberClaim.RESOURCE.path(namespace, claim.name()), claim.request()));
+                .forEach(claim -> cluster.patch(ApiResource.CLAIMS.path(namespace, claim.name()), claim.request()));
     }
 
     /** Waits until the status of each claim has the new size, or its driver gives up. */
@@ -106,6 +107,6 @@ public final class VolumeGrowth {
     }
 
     private List<Tree> allClaims() {
-        return cluster.list(MemberClaim.RESOURCE.path(namespace));
+        return cluster.list(ApiResource.CLAIMS.path(namespace));
     }
 }

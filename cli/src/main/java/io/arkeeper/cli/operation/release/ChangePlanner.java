@@ -4,6 +4,7 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartRenderer;
 import io.arkeeper.cli.helm.ChartValues;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.change.LiveObjects;
 import io.arkeeper.cli.kube.change.UpgradeDryRun;
@@ -110,7 +111,7 @@ record ChangePlanner(ClusterRelease target, Supplier<ChartRenderer> chart) {
     /** The Secret in the cluster, or Helm's copy if the user may not read Secrets. */
     private Optional<Tree> secret(String secret, RenderedManifest before) {
         try {
-            return target.cluster().get("/api/v1/namespaces/%s/secrets/%s".formatted(target.namespace(), secret));
+            return target.cluster().get(ApiResource.SECRETS.path(target.namespace(), secret));
         } catch (ClusterFailure e) {
             if (e.kind() == ClusterFailure.Kind.FORBIDDEN) {
                 return Optional.ofNullable(before.objects().get("Secret/" + secret));

@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.release;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.objects.PodView;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.kube.state.PodCondition;
@@ -111,7 +112,7 @@ final class ClusterWatch {
     private void replaceStuck(EnsembleSnapshot now) {
         for (PodView pod : now.stuck()) {
             if (deleted.add(pod.uid())) {
-                target.cluster().delete("/api/v1/namespaces/%s/pods/%s".formatted(target.namespace(), pod.name()));
+                target.cluster().delete(ApiResource.PODS.path(target.namespace(), pod.name()));
                 listener.step("deleted %s: it was of an earlier revision and could not start".formatted(pod.name()));
             }
         }

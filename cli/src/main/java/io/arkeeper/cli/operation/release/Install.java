@@ -24,11 +24,8 @@ public record Install(ClusterRelease target, Supplier<ChartRenderer> chart, List
     public record Request(ChartValues values, boolean takeOver, boolean createNamespace, boolean skipPreflight) {}
 
     private static final String NAME_IN_USE = "cannot re-use a name"; // Helm's error
-    private static final List<ApiResource> LISTED_BY_THE_CHART = List.of(
-            new ApiResource("", "v1", "pods"),
-            new ApiResource("", "v1", "services"),
-            new ApiResource("apps", "v1", "statefulsets"),
-            new ApiResource("policy", "v1", "poddisruptionbudgets"));
+    private static final List<ApiResource> LISTED_BY_THE_CHART =
+            List.of(ApiResource.PODS, ApiResource.SERVICES, ApiResource.STATEFUL_SETS, ApiResource.BUDGETS);
 
     /** Installs, and waits until all members serve. */
     public Serving run(Duration timeout) throws InterruptedException {

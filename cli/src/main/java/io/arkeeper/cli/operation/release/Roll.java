@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.release;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.api.KubernetesVersion;
 import io.arkeeper.cli.kube.objects.EnsembleSet;
@@ -116,7 +117,7 @@ public final class Roll {
         try {
             target.cluster()
                     .post(
-                            "/api/v1/namespaces/%s/pods/%s/eviction".formatted(target.namespace(), pod),
+                            ApiResource.PODS.path(target.namespace(), pod) + "/eviction",
                             Map.of(
                                     "apiVersion",
                                     KubernetesVersion.minor(KubernetesVersion.of(target.cluster()))

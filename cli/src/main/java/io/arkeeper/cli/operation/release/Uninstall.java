@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.release;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.cli.kube.objects.PodView;
@@ -137,8 +138,7 @@ public record Uninstall(ClusterRelease target, Listener listener, Request reques
 
     private List<String> deleteClaims(ReleaseVolumes volumes) {
         List<String> claims = names(target.progress().claims().stream().filter(volumes::isOfMember));
-        claims.forEach(claim -> target.cluster()
-                .delete("/api/v1/namespaces/%s/persistentvolumeclaims/%s".formatted(target.namespace(), claim)));
+        claims.forEach(claim -> target.cluster().delete(ApiResource.CLAIMS.path(target.namespace(), claim)));
         return claims;
     }
 

@@ -4,6 +4,7 @@ import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.helm.ChartRenderer;
 import io.arkeeper.cli.helm.ChartValues;
 import io.arkeeper.cli.kube.Connection;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.kube.storage.LocalVolumes;
@@ -42,7 +43,7 @@ public record Volumes(
 
     private static List<Tree> nodesOf(Connection connection) {
         try {
-            return connection.cluster().list("/api/v1/nodes");
+            return connection.cluster().list(ApiResource.NODES.path());
         } catch (ClusterFailure e) {
             throw new ClusterFailure(
                     e.kind(), e.code(), e.getMessage() + "; with --offline this command asks no cluster");

@@ -134,12 +134,13 @@ public final class MemberReplacement {
         }
         note(requireUnchanged(deletion, discards), Optional.of(pod));
         for (String claim : deletion.claims()) {
-            connection.cluster().delete(path("persistentvolumeclaims", claim));
+            connection.cluster().delete(ApiResource.CLAIMS.path(connection.namespace(), claim));
             listener.step("deleted the claim " + claim);
         }
         connection
                 .cluster()
-                .delete(path("pods", pod) + (deletion.deadNode().isPresent() ? "?gracePeriodSeconds=0" : ""));
+                .delete(ApiResource.PODS.path(connection.namespace(), pod)
+                        + (deletion.deadNode().isPresent() ? "?gracePeriodSeconds=0" : ""));
         deleted.add(deletion.uid());
         listener.step("deleted the pod " + pod);
     }
@@ -176,7 +177,10 @@ public final class MemberReplacement {
                 carryOut(deletion, false);
             });
         } else if (current.filter(found -> found.node().isEmpty()).isPresent() && lacksAClaim()) {
-            connection.cluster().delete(path("pods", pod)); // before Kubernetes 1.27, only a new pod gets new claims
+            connection
+                    .cluster()
+                    .delete(ApiResource.PODS.path(
+                            connection.namespace(), pod)); // before Kubernetes 1.27, only a new pod gets new claims
             deleted.add(current.get().uid());
         } else if (!condition.sentence().equals(lastCondition)) {
             lastCondition = condition.sentence();
@@ -199,7 +203,7 @@ public final class MemberReplacement {
                 .map(template -> ReplaceFacts.name(template) + "-" + pod)
                 .anyMatch(claim -> connection
                         .cluster()
-                        .get(path("persistentvolumeclaims", claim))
+                        .get(ApiResource.CLAIMS.path(connection.namespace(), claim))
                         .isEmpty());
     }
 
@@ -209,9 +213,5 @@ public final class MemberReplacement {
         connection
                 .cluster()
                 .patch(set.path(connection.namespace()), Map.of("metadata", Map.of("annotations", annotation)));
-    }
-
-    private String path(String resource, String object) {
-        return new ApiResource("", "v1", resource).path(connection.namespace(), object);
     }
 }

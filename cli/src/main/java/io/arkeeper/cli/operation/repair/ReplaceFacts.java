@@ -2,6 +2,7 @@ package io.arkeeper.cli.operation.repair;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.objects.EnsembleSet;
 import io.arkeeper.cli.kube.objects.NodeSelector;
@@ -50,13 +51,13 @@ record ReplaceFacts(Tree set, List<String> addresses, PodPlacement placement, Li
     }
 
     static ReplaceFacts read(Cluster cluster, String namespace, EnsembleSet owner, String pod) {
-        String here = "/api/v1/namespaces/" + namespace;
+
         Tree set = cluster.get(owner.path(namespace))
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.NOT_RUNNING, "the StatefulSet %s was deleted".formatted(owner.name())));
         Tree template = set.tree("spec").tree("template");
         List<Tree> others = new NeighbourReader(cluster, namespace)
-                .allPods().orElseGet(() -> cluster.list(here + "/pods")).stream()
+                .allPods().orElseGet(() -> cluster.list(ApiResource.PODS.path(namespace))).stream()
                         .filter(found -> !(name(found).equals(pod)
                                 && found.tree("metadata")
                                         .text("namespace")
@@ -69,7 +70,7 @@ record ReplaceFacts(Tree set, List<String> addresses, PodPlacement placement, Li
         Stream<String> added = template.tree("spec").trees("volumes").stream()
                 .flatMap(volume -> volume.tree("persistentVolumeClaim").text("claimName").stream());
         List<Volume> volumes = Stream.concat(own.stream(), added)
-                .flatMap(claim -> cluster.get(here + "/persistentvolumeclaims/" + claim).stream())
+                .flatMap(claim -> cluster.get(ApiResource.CLAIMS.path(namespace, claim)).stream())
                 .flatMap(claim -> claim.tree("spec").text("volumeName").stream()
                         .map(bound -> new Volume(
                                 name(claim),
@@ -77,18 +78,21 @@ record ReplaceFacts(Tree set, List<String> addresses, PodPlacement placement, Li
                                         && OF_THE_DATABASE.stream()
                                                 .anyMatch(kind -> name(claim).equals(kind + "-" + pod)),
                                 claim.tree("metadata").has("deletionTimestamp"),
-                                cluster.get("/api/v1/persistentvolumes/" + bound)
+                                cluster.get(ApiResource.VOLUMES.clusterPath(bound))
                                         .orElseThrow(() -> new CommandFailure(
                                                 ExitCode.CLUSTER_UNFIT,
                                                 "the volume %s of the claim %s does not exist; run `doctor` to see what to do"
                                                         .formatted(bound, name(claim)))))))
                 .toList();
-        List<String> addresses = cluster.get(here + "/pods/" + pod).stream()
+        List<String> addresses = cluster.get(ApiResource.PODS.path(namespace, pod)).stream()
                 .flatMap(found -> found.tree("status").trees("podIPs").stream())
                 .map(address -> address.requiredText("ip"))
                 .toList();
         return new ReplaceFacts(
-                set, addresses, new PodPlacement(namespace, template, cluster.list("/api/v1/nodes"), others), volumes);
+                set,
+                addresses,
+                new PodPlacement(namespace, template, cluster.list(ApiResource.NODES.path()), others),
+                volumes);
     }
 
     boolean hasBegun(MemberId id) {

@@ -2,6 +2,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.operation.adopt.AdoptResult;
 import io.arkeeper.cli.operation.adopt.AdoptResult.Outcome;
@@ -62,7 +63,7 @@ record Abort(Move move) {
         if (journal.mode().follows()) {
             move.release().uninstall();
             for (String policy : PeerPolicies.names(move.name())) {
-                move.namespace().remove(Kind.NETWORK_POLICY, policy);
+                move.namespace().remove(ApiResource.NETWORK_POLICIES, policy);
             }
         }
         settleClaims();
@@ -178,8 +179,9 @@ record Abort(Move move) {
                 .child("newSet")
                 .map(Trees::name)
                 .filter(set -> !new OldSetBlocker(move.namespace(), set, move.name()).isBlocked())
-                .filter(set -> move.namespace().get(Kind.STATEFUL_SET, set).isPresent()
-                        || !OldSet.pods(move.namespace(), set).isEmpty())
+                .filter(set ->
+                        move.namespace().get(ApiResource.STATEFUL_SETS, set).isPresent()
+                                || !OldSet.pods(move.namespace(), set).isEmpty())
                 .isPresent();
     }
 
@@ -221,7 +223,7 @@ record Abort(Move move) {
         List<String> claims = move.memberClaims();
         if (move.journal().facts().isTrue(DELETES_CLAIMS)) {
             for (String claim : claims) {
-                move.namespace().remove(Kind.CLAIM, claim);
+                move.namespace().remove(ApiResource.CLAIMS, claim);
             }
         } else if (!claims.isEmpty()) {
             move.listener().note("What %s has written stays in %s.".formatted(move.name(), String.join(", ", claims)));

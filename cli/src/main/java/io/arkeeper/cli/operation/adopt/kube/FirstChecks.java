@@ -2,6 +2,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.cli.kube.objects.MemberContainer;
 import io.arkeeper.cli.kube.objects.Quantity;
@@ -110,14 +111,14 @@ record FirstChecks(Move move) {
             return List.of("there is a release %s already; %s".formatted(move.name(), advice));
         }
         if (installs
-                && Stream.of(Kind.STATEFUL_SET, Kind.SERVICE)
+                && Stream.of(ApiResource.STATEFUL_SETS, ApiResource.SERVICES)
                         .anyMatch(kind -> move.namespace().get(kind, name).isPresent())) {
             return List.of("there is a StatefulSet or Service %s already; %s".formatted(name, advice));
         }
         if (name.equals(move.old()) && move.journal().mode().rebinds()) {
             return List.of(); // incubator/zookeeper 0.4 gives its claims the same names
         }
-        return move.namespace().list(Kind.CLAIM).stream()
+        return move.namespace().list(ApiResource.CLAIMS).stream()
                 .map(Trees::name)
                 .filter(claim -> isClaimOf(name, claim))
                 .map(claim -> "the new members need the name of the claim %s; choose another NAME".formatted(claim))
@@ -130,20 +131,20 @@ record FirstChecks(Move move) {
 
     private List<String> missingPermissions() {
         Namespace namespace = move.namespace();
-        List<String> missing = new ArrayList<>(namespace.missingPermissions(Kind.POD, "delete"));
-        Stream.of(Kind.STATEFUL_SET, Kind.SERVICE, Kind.CONFIG_MAP)
+        List<String> missing = new ArrayList<>(namespace.missingPermissions(ApiResource.PODS, "delete"));
+        Stream.of(ApiResource.STATEFUL_SETS, ApiResource.SERVICES, ApiResource.CONFIG_MAPS)
                 .forEach(kind -> missing.addAll(namespace.missingPermissions(kind, "patch")));
-        Stream.of(Kind.SERVICE, Kind.CONFIG_MAP)
+        Stream.of(ApiResource.SERVICES, ApiResource.CONFIG_MAPS)
                 .forEach(kind -> missing.addAll(namespace.missingPermissions(kind, "create")));
         if (!move.journal().mode().follows()) {
-            missing.addAll(namespace.missingPermissions(Kind.POD, "create"));
-            missing.addAll(namespace.missingPermissions(Kind.CLAIM, "create", "patch", "delete"));
+            missing.addAll(namespace.missingPermissions(ApiResource.PODS, "create"));
+            missing.addAll(namespace.missingPermissions(ApiResource.CLAIMS, "create", "patch", "delete"));
         }
         if (move.journal().mode().rebinds()) {
-            missing.addAll(namespace.missingPermissions(Kind.VOLUME, "get", "patch"));
+            missing.addAll(namespace.missingPermissions(ApiResource.VOLUMES, "get", "patch"));
         }
         if (move.journal().mode().isForParent()) {
-            missing.addAll(namespace.missingPermissions(Kind.STATEFUL_SET, "delete"));
+            missing.addAll(namespace.missingPermissions(ApiResource.STATEFUL_SETS, "delete"));
         }
         return missing;
     }

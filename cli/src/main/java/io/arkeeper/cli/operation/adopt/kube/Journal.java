@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.util.Map;
 import java.util.Objects;
@@ -78,7 +79,7 @@ final class Journal {
     Journal(Namespace namespace, ReleaseName release, String old, Mode mode) {
         this.namespace = namespace;
         this.name = release + "-adoption";
-        Optional<Tree> found = namespace.get(Kind.CONFIG_MAP, name);
+        Optional<Tree> found = namespace.get(ApiResource.CONFIG_MAPS, name);
         this.revision = found.map(Journal::revision);
         this.fields = found.map(stored -> Trees.parse(
                                 "the ConfigMap " + name,
@@ -126,7 +127,7 @@ final class Journal {
 
     /** @throws CommandFailure if another command has written it, so that a switch and an abort never both begin */
     void enter(Step step) {
-        if (!namespace.get(Kind.CONFIG_MAP, name).map(Journal::revision).equals(revision)) {
+        if (!namespace.get(ApiResource.CONFIG_MAPS, name).map(Journal::revision).equals(revision)) {
             throw new CommandFailure(
                     ExitCode.ALREADY_RUNNING,
                     "another command has continued or undone this adoption (ConfigMap %s); let it finish"
@@ -139,8 +140,8 @@ final class Journal {
                 "data",
                 Map.of(KEY, Trees.json(fields)));
         Tree stored = revision.isEmpty()
-                ? namespace.create(Kind.CONFIG_MAP, object)
-                : namespace.patch(Kind.CONFIG_MAP, name, object);
+                ? namespace.create(ApiResource.CONFIG_MAPS, object)
+                : namespace.patch(ApiResource.CONFIG_MAPS, name, object);
         revision = Optional.of(revision(stored));
     }
 
@@ -149,6 +150,6 @@ final class Journal {
     }
 
     void delete() throws InterruptedException {
-        namespace.remove(Kind.CONFIG_MAP, name);
+        namespace.remove(ApiResource.CONFIG_MAPS, name);
     }
 }

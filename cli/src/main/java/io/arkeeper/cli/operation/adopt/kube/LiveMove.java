@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartValues;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.objects.PodView;
 import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.operation.Stopwatch;
@@ -122,7 +123,8 @@ record LiveMove(Move move, Duration dnsTtl) {
         check(old, running, manifest);
         move.journal().enter(Step.PREPARING);
         move.install(values);
-        policies(old, servers).forEach(policy -> move.namespace().createIfMissing(Kind.NETWORK_POLICY, policy));
+        policies(old, servers)
+                .forEach(policy -> move.namespace().createIfMissing(ApiResource.NETWORK_POLICIES, policy));
         new PodNames(move).prepare();
         Adoption adoption = move.awaitAdoption();
         requireFollowing(adoption, order);
@@ -155,7 +157,7 @@ record LiveMove(Move move, Duration dnsTtl) {
                             .formatted(old.name()));
         }
         if (!policies(old, running.configuration(old)).isEmpty()) {
-            problems.addAll(move.namespace().missingPermissions(Kind.NETWORK_POLICY, "create", "delete"));
+            problems.addAll(move.namespace().missingPermissions(ApiResource.NETWORK_POLICIES, "create", "delete"));
         }
         int voters = running.configuration(old).voters().size();
         if (voters > old.replicas()) {
@@ -174,7 +176,7 @@ record LiveMove(Move move, Duration dnsTtl) {
     }
 
     private CommandFailure noSet() {
-        List<String> sets = move.namespace().list(Kind.STATEFUL_SET).stream()
+        List<String> sets = move.namespace().list(ApiResource.STATEFUL_SETS).stream()
                 .map(Trees::name)
                 .toList();
         return new CommandFailure(
@@ -197,7 +199,7 @@ record LiveMove(Move move, Duration dnsTtl) {
                 .flatMap(server -> Stream.of(server.quorumPort(), server.electionPort()))
                 .collect(Collectors.toSet());
         return PeerPolicies.needed(
-                move.name(), move.namespace().list(Kind.NETWORK_POLICY), old.object(), newSet(), ports);
+                move.name(), move.namespace().list(ApiResource.NETWORK_POLICIES), old.object(), newSet(), ports);
     }
 
     /** Reads everything again, because the question may have been open for hours. */
@@ -231,7 +233,7 @@ record LiveMove(Move move, Duration dnsTtl) {
         }
         requireFollowing(adoption, order);
         for (String pod : move.members().set().orElseThrow().podNames()) {
-            move.namespace().await(Kind.POD, pod, "ready", now -> now.map(PodView::of)
+            move.namespace().await(ApiResource.PODS, pod, "ready", now -> now.map(PodView::of)
                     .filter(PodView::ready)
                     .isPresent());
         }
@@ -270,7 +272,7 @@ record LiveMove(Move move, Duration dnsTtl) {
     private AdoptResult finish() throws InterruptedException {
         move.blocker().stopAll();
         for (String policy : PeerPolicies.names(move.name())) {
-            move.namespace().remove(Kind.NETWORK_POLICY, policy);
+            move.namespace().remove(ApiResource.NETWORK_POLICIES, policy);
         }
         move.endFollowing();
         new ServiceMove(move).warnOfOldRelease();

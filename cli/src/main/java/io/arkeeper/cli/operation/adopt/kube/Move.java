@@ -4,6 +4,7 @@ import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.helm.ChartValues;
 import io.arkeeper.cli.kube.Connection;
 import io.arkeeper.cli.kube.KubernetesEnsemble;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.operation.Installation;
@@ -47,11 +48,12 @@ record Move(
     Optional<OldSet> oldSet() {
         return old().isEmpty()
                 ? Optional.empty()
-                : namespace.get(Kind.STATEFUL_SET, old()).map(OldSet::new);
+                : namespace.get(ApiResource.STATEFUL_SETS, old()).map(OldSet::new);
     }
 
     OldClaims oldClaims() {
-        return OldClaims.find(old(), oldSet(), namespace.list(Kind.CLAIM), namespace.list(Kind.STATEFUL_SET));
+        return OldClaims.find(
+                old(), oldSet(), namespace.list(ApiResource.CLAIMS), namespace.list(ApiResource.STATEFUL_SETS));
     }
 
     OldSetBlocker blocker() {
@@ -139,7 +141,7 @@ record Move(
     /** The claims of the new members that exist. */
     List<String> memberClaims() {
         Optional<String> newSet = journal.facts().child("newSet").map(Trees::name);
-        return namespace.list(Kind.CLAIM).stream()
+        return namespace.list(ApiResource.CLAIMS).stream()
                 .map(Trees::name)
                 .filter(claim -> newSet.filter(name -> FirstChecks.isClaimOf(name, claim))
                         .isPresent())

@@ -4,6 +4,7 @@ import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.kube.api.AccessReview;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.core.json.Tree;
@@ -24,32 +25,32 @@ record Namespace(Cluster cluster, String name, Duration timeout) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    Optional<Tree> get(Kind kind, String object) {
+    Optional<Tree> get(ApiResource kind, String object) {
         return cluster.get(path(kind, object));
     }
 
-    List<Tree> list(Kind kind) {
-        return cluster.list(kind.path(name));
+    List<Tree> list(ApiResource kind) {
+        return cluster.list(path(kind));
     }
 
-    List<Tree> list(Kind kind, String labels) {
-        return cluster.list(kind.path(name) + "?labelSelector=" + labels.replace("=", "%3D"));
+    List<Tree> list(ApiResource kind, String labels) {
+        return cluster.list(path(kind) + "?labelSelector=" + labels.replace("=", "%3D"));
     }
 
-    Tree create(Kind kind, Map<String, ?> object) {
-        return cluster.post(kind.path(name), object);
+    Tree create(ApiResource kind, Map<String, ?> object) {
+        return cluster.post(path(kind), object);
     }
 
-    void createIfMissing(Kind kind, Map<String, ?> object) {
-        if (get(kind, Trees.name(Tree.of(kind.resource(), object))).isEmpty()) {
+    void createIfMissing(ApiResource kind, Map<String, ?> object) {
+        if (get(kind, Trees.name(Tree.of(kind.right(), object))).isEmpty()) {
             create(kind, object);
         }
     }
 
     /** Why the API server would not create this object. */
-    Optional<String> refusal(Kind kind, Map<String, ?> object) {
+    Optional<String> refusal(ApiResource kind, Map<String, ?> object) {
         try {
-            cluster.post(kind.path(name) + "?dryRun=All", object);
+            cluster.post(path(kind) + "?dryRun=All", object);
             return Optional.empty();
         } catch (ClusterFailure e) {
             if (e.kind() == ClusterFailure.Kind.UNREACHABLE) {
@@ -59,22 +60,22 @@ record Namespace(Cluster cluster, String name, Duration timeout) {
         }
     }
 
-    Tree patch(Kind kind, String object, Map<String, ?> change) {
+    Tree patch(ApiResource kind, String object, Map<String, ?> change) {
         return cluster.patch(path(kind, object), change);
     }
 
     /** What the object would be after a change, which is not made. */
-    Tree tryPatch(Kind kind, String object, Map<String, ?> change) {
+    Tree tryPatch(ApiResource kind, String object, Map<String, ?> change) {
         return cluster.patch(path(kind, object) + "?dryRun=All", change);
     }
 
     /** Gives up the fields that this command has set. Helm 4 and {@code apply --server-side} could not change them. */
-    void disown(Kind kind, String object) {
+    void disown(ApiResource kind, String object) {
         get(kind, object).flatMap(UndoablePatch::withoutOwnFields).ifPresent(change -> patch(kind, object, change));
     }
 
     /** Deletes an object and waits until it no longer exists. */
-    void remove(Kind kind, String object) throws InterruptedException {
+    void remove(ApiResource kind, String object) throws InterruptedException {
         if (get(kind, object).isPresent()) {
             cluster.delete(path(kind, object));
             await(kind, object, "deleted", Optional::isEmpty);
@@ -86,15 +87,16 @@ record Namespace(Cluster cluster, String name, Duration timeout) {
      * server would forget the pod while it still runs.
      */
     void deleteQuickly(String pod) {
-        cluster.delete(path(Kind.POD, pod) + "?gracePeriodSeconds=1");
+        cluster.delete(path(ApiResource.PODS, pod) + "?gracePeriodSeconds=1");
     }
 
     /** @param state completes "is not ..." in the message after the timeout */
-    void await(Kind kind, String object, String state, Predicate<Optional<Tree>> reached) throws InterruptedException {
+    void await(ApiResource kind, String object, String state, Predicate<Optional<Tree>> reached)
+            throws InterruptedException {
         await(
                 () -> reached.test(get(kind, object)),
                 "%s is not %s; run 'kubectl -n %s describe %s %s' to see why"
-                        .formatted(object, state, name, kind.resource(), object));
+                        .formatted(object, state, name, kind.right(), object));
     }
 
     void await(BooleanSupplier reached, String otherwise) throws InterruptedException {
@@ -112,15 +114,20 @@ record Namespace(Cluster cluster, String name, Duration timeout) {
     }
 
     /** A sentence for each of these permissions that the user lacks. One that is missed half-way would stop all writes. */
-    List<String> missingPermissions(Kind kind, String... verbs) {
+    List<String> missingPermissions(ApiResource kind, String... verbs) {
         return Stream.of(verbs)
-                .filter(verb -> !AccessReview.allows(cluster, kind == Kind.VOLUME ? "" : name, verb, kind.resource()))
+                .filter(verb ->
+                        !AccessReview.allows(cluster, kind.equals(ApiResource.VOLUMES) ? "" : name, verb, kind.right()))
                 .map(verb -> "you may not %s %s; ask the cluster's administrator for this right%s"
-                        .formatted(verb, kind.resource(), kind == Kind.VOLUME ? ", or add --copy" : ""))
+                        .formatted(verb, kind.right(), kind.equals(ApiResource.VOLUMES) ? ", or add --copy" : ""))
                 .toList();
     }
 
-    private String path(Kind kind, String object) {
-        return kind.path(name) + "/" + object;
+    private String path(ApiResource kind, String object) {
+        return path(kind) + "/" + object;
+    }
+
+    private String path(ApiResource kind) {
+        return kind.equals(ApiResource.VOLUMES) ? kind.path() : kind.path(name);
     }
 }

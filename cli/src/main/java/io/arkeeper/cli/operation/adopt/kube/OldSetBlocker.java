@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ record OldSetBlocker(Namespace namespace, String set, ReleaseName release) {
 
     /** Does nothing if the StatefulSet was deleted. */
     void blockNewPods() throws InterruptedException {
-        Optional<OldSet> old = namespace.get(Kind.STATEFUL_SET, set).map(OldSet::new);
+        Optional<OldSet> old = namespace.get(ApiResource.STATEFUL_SETS, set).map(OldSet::new);
         if (old.isEmpty()) {
             return;
         }
@@ -38,11 +39,13 @@ record OldSetBlocker(Namespace namespace, String set, ReleaseName release) {
                     "the cluster removed %s from the pod template of %s; make its admission webhooks leave it there"
                             .formatted(SchedulingBlock.KEY, set));
         }
-        for (Tree claim :
-                OldClaims.find(set, old, namespace.list(Kind.CLAIM), List.of()).all()) {
+        for (Tree claim : OldClaims.find(set, old, namespace.list(ApiResource.CLAIMS), List.of())
+                .all()) {
             if (claim.tree("metadata").has("ownerReferences")) {
                 namespace.patch(
-                        Kind.CLAIM, Trees.name(claim), Map.of("metadata", Trees.removing(List.of("ownerReferences"))));
+                        ApiResource.CLAIMS,
+                        Trees.name(claim),
+                        Map.of("metadata", Trees.removing(List.of("ownerReferences"))));
             }
         }
     }
@@ -51,7 +54,7 @@ record OldSetBlocker(Namespace namespace, String set, ReleaseName release) {
     private SchedulingBlock blockFor(OldSet old) {
         return SchedulingBlock.of(Trees.template(old.object()))
                 .or(() -> SchedulingBlock.of(Trees.template(
-                        namespace.tryPatch(Kind.STATEFUL_SET, set, patch(old, release, SchedulingBlock.GATE)))))
+                        namespace.tryPatch(ApiResource.STATEFUL_SETS, set, patch(old, release, SchedulingBlock.GATE)))))
                 .orElse(SchedulingBlock.NO_NODE);
     }
 
@@ -61,7 +64,7 @@ record OldSetBlocker(Namespace namespace, String set, ReleaseName release) {
      */
     void stopAll() throws InterruptedException {
         OldSet.pods(namespace, set).forEach(pod -> namespace.deleteQuickly(Trees.name(pod)));
-        if (namespace.get(Kind.STATEFUL_SET, set).isPresent()) {
+        if (namespace.get(ApiResource.STATEFUL_SETS, set).isPresent()) {
             change(Map.of("spec", Map.of("replicas", 0)));
         }
         OldSet.pods(namespace, set).forEach(pod -> namespace.deleteQuickly(Trees.name(pod)));
@@ -70,7 +73,7 @@ record OldSetBlocker(Namespace namespace, String set, ReleaseName release) {
     /** Whether the StatefulSet of this name is the old one, and can start no pod. */
     boolean isBlocked() {
         return namespace
-                .get(Kind.STATEFUL_SET, set)
+                .get(ApiResource.STATEFUL_SETS, set)
                 .map(Trees::template)
                 .filter(OldSetBlocker::hasBlock)
                 .isPresent();
@@ -85,11 +88,12 @@ record OldSetBlocker(Namespace namespace, String set, ReleaseName release) {
 
     /** Restores the StatefulSet with its replicas. */
     void unblock() throws InterruptedException {
-        Optional<Tree> undo = namespace.get(Kind.STATEFUL_SET, set).flatMap(old -> UndoablePatch.undo(old, release));
+        Optional<Tree> undo =
+                namespace.get(ApiResource.STATEFUL_SETS, set).flatMap(old -> UndoablePatch.undo(old, release));
         if (undo.isPresent()) {
             change(undo.get().asMap());
         }
-        namespace.disown(Kind.STATEFUL_SET, set);
+        namespace.disown(ApiResource.STATEFUL_SETS, set);
         namespace.await(
                 this::deleteBlockedPods,
                 "%s still creates pods with %s; remove that from the pod template".formatted(set, SchedulingBlock.KEY));
@@ -106,9 +110,9 @@ record OldSetBlocker(Namespace namespace, String set, ReleaseName release) {
 
     /** Until the controller has seen a change, it replaces a deleted pod by the earlier template. */
     private Tree change(Map<String, ?> patch) throws InterruptedException {
-        Tree changed = namespace.patch(Kind.STATEFUL_SET, set, patch);
+        Tree changed = namespace.patch(ApiResource.STATEFUL_SETS, set, patch);
         int generation = changed.tree("metadata").number("generation", 0);
-        namespace.await(Kind.STATEFUL_SET, set, "updated by its controller", now -> now.stream()
+        namespace.await(ApiResource.STATEFUL_SETS, set, "updated by its controller", now -> now.stream()
                 .allMatch(seen -> seen.tree("status").number("observedGeneration", 0) >= generation));
         return changed;
     }

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.operation.adopt.kube;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ record PodNames(Move move) {
         }
         Namespace namespace = move.namespace();
         namespace.createIfMissing(
-                Kind.SERVICE,
+                ApiResource.SERVICES,
                 Map.of(
                         "metadata",
                         Map.of("name", name()),
@@ -48,9 +49,9 @@ record PodNames(Move move) {
         Map<String, Object> slice = slice(
                 headless,
                 planned().texts("pods"),
-                namespace.get(Kind.SERVICE, name()).orElseThrow());
+                namespace.get(ApiResource.SERVICES, name()).orElseThrow());
         namespace
-                .refusal(Kind.ENDPOINT_SLICE, slice)
+                .refusal(ApiResource.ENDPOINT_SLICES, slice)
                 .ifPresentOrElse(
                         why -> move.warn(
                                 "the names under %s end with the old pods, because no EndpointSlice can be created: %s"
@@ -95,7 +96,7 @@ record PodNames(Move move) {
         headless().filter(_ -> canMove()).ifPresent(service -> {
             move.namespace()
                     .createIfMissing(
-                            Kind.ENDPOINT_SLICE,
+                            ApiResource.ENDPOINT_SLICES,
                             move.journal().facts().tree(SLICE).asMap());
             Tree noPods = Tree.of(
                     "spec",
@@ -103,7 +104,10 @@ record PodNames(Move move) {
                             "selector",
                             Map.of(UndoablePatch.ADOPTED_BY, move.name().text())));
             move.namespace()
-                    .patch(Kind.SERVICE, Trees.name(service), ClientServices.patch(service, noPods, move.name()));
+                    .patch(
+                            ApiResource.SERVICES,
+                            Trees.name(service),
+                            ClientServices.patch(service, noPods, move.name()));
             move.listener().step("the names under %s lead to the new members".formatted(Trees.name(service)));
         });
     }
@@ -113,20 +117,20 @@ record PodNames(Move move) {
             headless().ifPresent(new ServiceMove(move)::restore);
             move.namespace()
                     .remove(
-                            Kind.ENDPOINT_SLICE,
+                            ApiResource.ENDPOINT_SLICES,
                             Trees.name(move.journal().facts().tree(SLICE)));
         }
     }
 
     void remove() throws InterruptedException {
         restore();
-        move.namespace().remove(Kind.SERVICE, name());
+        move.namespace().remove(ApiResource.SERVICES, name());
     }
 
     Optional<Tree> headless() {
         return planned()
                 .text("headless")
-                .flatMap(name -> move.namespace().get(Kind.SERVICE, name))
+                .flatMap(name -> move.namespace().get(ApiResource.SERVICES, name))
                 .filter(ClientServices::isHeadless);
     }
 

@@ -2,6 +2,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
@@ -45,22 +46,22 @@ record Rebinding(Namespace namespace) {
         reclaim(volume, "Retain");
         if (!from.equals(name)
                 && namespace
-                        .get(Kind.CLAIM, from)
+                        .get(ApiResource.CLAIMS, from)
                         .filter(claim -> volume(claim).equals(volume))
                         .isPresent()) {
-            namespace.remove(Kind.CLAIM, from);
+            namespace.remove(ApiResource.CLAIMS, from);
         }
-        namespace.await(Kind.CLAIM, name, "deleted", claim -> claim.map(ClaimView::of)
+        namespace.await(ApiResource.CLAIMS, name, "deleted", claim -> claim.map(ClaimView::of)
                 .filter(ClaimView::deleting)
                 .isEmpty());
-        Optional<Tree> existing = namespace.get(Kind.CLAIM, name);
+        Optional<Tree> existing = namespace.get(ApiResource.CLAIMS, name);
         if (existing.isEmpty()) {
             Map<String, Object> reference = Trees.removing(List.of("uid", "resourceVersion"));
             reference.putAll(Map.of("namespace", namespace.name(), "name", name));
-            namespace.patch(Kind.VOLUME, volume, Map.of("spec", Map.of("claimRef", reference)));
-            namespace.createIfMissing(Kind.CLAIM, to.asMap());
+            namespace.patch(ApiResource.VOLUMES, volume, Map.of("spec", Map.of("claimRef", reference)));
+            namespace.createIfMissing(ApiResource.CLAIMS, to.asMap());
         } else if (volume(existing.get()).equals(volume)) {
-            namespace.patch(Kind.CLAIM, name, Map.of("metadata", Trees.only(to.tree("metadata"), "labels")));
+            namespace.patch(ApiResource.CLAIMS, name, Map.of("metadata", Trees.only(to.tree("metadata"), "labels")));
         } else {
             throw new CommandFailure(
                     ExitCode.ALREADY_RUNNING,
@@ -71,13 +72,13 @@ record Rebinding(Namespace namespace) {
     }
 
     void reclaim(String volume, String policy) {
-        namespace.patch(Kind.VOLUME, volume, Map.of("spec", Map.of("persistentVolumeReclaimPolicy", policy)));
+        namespace.patch(ApiResource.VOLUMES, volume, Map.of("spec", Map.of("persistentVolumeReclaimPolicy", policy)));
     }
 
     /** Whether its files keep their owner, whatever the pod's {@code fsGroup} is. */
     boolean ignoresFsGroup(Tree claim) {
         return namespace
-                .get(Kind.VOLUME, volume(claim))
+                .get(ApiResource.VOLUMES, volume(claim))
                 .map(found -> found.tree("spec"))
                 .filter(spec -> spec.has("hostPath") || spec.has("nfs"))
                 .isPresent();
@@ -85,7 +86,7 @@ record Rebinding(Namespace namespace) {
 
     String reclaimPolicy(String volume) {
         return namespace
-                .get(Kind.VOLUME, volume)
+                .get(ApiResource.VOLUMES, volume)
                 .orElseThrow()
                 .tree("spec")
                 .requiredText("persistentVolumeReclaimPolicy");

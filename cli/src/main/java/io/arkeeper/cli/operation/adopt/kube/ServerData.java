@@ -1,6 +1,7 @@
 package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.ensemble.ParallelRequests;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.adopt.OldReading;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
@@ -34,7 +35,7 @@ record ServerData(String pod, ServerFolder snapshots, ServerFolder logs, Optiona
         Map<String, String> settings = server.process().settings();
         String dataDir = settings.getOrDefault("dataDir", ".");
         try {
-            Tree pod = namespace.get(Kind.POD, server.pod()).orElseThrow(IOException::new);
+            Tree pod = namespace.get(ApiResource.PODS, server.pod()).orElseThrow(IOException::new);
             String logs = container.openLogs().orElse(settings.getOrDefault("dataLogDir", dataDir) + "/version-2");
             Map<String, Tree> mounts = container.mounts(pod);
             List<ServerFolder> folders = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.operation.adopt.kube;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ record ServiceMove(Move move) {
      * @return why the new members would not serve all clients
      */
     List<String> plan(ClientServices clients, Tree newSet) {
-        List<Tree> all = move.namespace().list(Kind.SERVICE);
+        List<Tree> all = move.namespace().list(ApiResource.SERVICES);
         Map<String, Object> planned = new TreeMap<>();
         clients.among(all).forEach(service -> planned.put(Trees.name(service), clients.redirected(service, newSet)));
         move.journal().note(SERVICES, planned);
@@ -53,7 +54,7 @@ record ServiceMove(Move move) {
             String name = Trees.name(service);
             move.namespace()
                     .patch(
-                            Kind.SERVICE,
+                            ApiResource.SERVICES,
                             name,
                             ClientServices.patch(service, planned().tree(name), move.name()));
             move.listener().step("the Service %s leads to the new members".formatted(name));
@@ -66,10 +67,10 @@ record ServiceMove(Move move) {
 
     void restore(Tree service) {
         UndoablePatch.undo(service, move.name()).ifPresent(undo -> {
-            move.namespace().patch(Kind.SERVICE, Trees.name(service), undo.asMap());
+            move.namespace().patch(ApiResource.SERVICES, Trees.name(service), undo.asMap());
             move.listener().step("the Service %s leads to the old servers again".formatted(Trees.name(service)));
         });
-        move.namespace().disown(Kind.SERVICE, Trees.name(service));
+        move.namespace().disown(ApiResource.SERVICES, Trees.name(service));
     }
 
     /** Those that still exist, with the headless one. */
@@ -80,7 +81,7 @@ record ServiceMove(Move move) {
 
     private List<Tree> existing() {
         return planned().keys().stream()
-                .flatMap(name -> move.namespace().get(Kind.SERVICE, name).stream())
+                .flatMap(name -> move.namespace().get(ApiResource.SERVICES, name).stream())
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartValues;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.operation.adopt.AdoptResult;
 import io.arkeeper.cli.operation.adopt.AdoptResult.Outcome;
@@ -72,7 +73,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
     /** Kubernetes cannot change a StatefulSet's selector and claims, so Helm must create it again. */
     private void leaveToParent() throws InterruptedException {
         if (move.blocker().isBlocked()) {
-            move.namespace().remove(Kind.STATEFUL_SET, move.old());
+            move.namespace().remove(ApiResource.STATEFUL_SETS, move.old());
         }
         Map<String, Object> values =
                 new TreeMap<>(Trees.overridden(values(plan()).documents()));
@@ -105,7 +106,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
             problems.addAll(new ServiceMove(move).plan(ClientServices.of(old.get(), running.first()), newSet));
         }
         VolumeChecks volumes =
-                new VolumeChecks(move.old(), claims, move.namespace().list(Kind.POD), servers);
+                new VolumeChecks(move.old(), claims, move.namespace().list(ApiResource.PODS), servers);
         problems.addAll(volumes.problems(oldSize(claims), expected(claims).servers()));
         problems.addAll(volumes.unread());
         if (!copies()) {
@@ -172,7 +173,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
     }
 
     private OldClaims oldClaims() {
-        List<Tree> all = move.namespace().list(Kind.CLAIM);
+        List<Tree> all = move.namespace().list(ApiResource.CLAIMS);
         OldClaims claims = move.oldClaims();
         if (claims.all().isEmpty()) {
             throw new CommandFailure(
@@ -195,7 +196,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         move.journal().enter(Step.PREPARING);
         move.blocker().stopAll();
         for (Tree pod : OldSet.pods(move.namespace(), move.old())) {
-            move.namespace().await(Kind.POD, Trees.name(pod), "deleted", Optional::isEmpty);
+            move.namespace().await(ApiResource.PODS, Trees.name(pod), "deleted", Optional::isEmpty);
         }
         move.listener().step("%s is stopped".formatted(move.old()));
     }
@@ -295,7 +296,8 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
             List<Tree> own = plan.newClaims(member, newSet, copies());
             for (int i = 0; i < own.size(); i++) {
                 if (copies()) {
-                    move.namespace().createIfMissing(Kind.CLAIM, own.get(i).asMap());
+                    move.namespace()
+                            .createIfMissing(ApiResource.CLAIMS, own.get(i).asMap());
                 } else {
                     new Rebinding(move.namespace()).move(plan.names(member).get(i), own.get(i));
                 }
@@ -332,7 +334,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
     private void requireClaims(VolumePlan plan, Tree newSet) {
         for (int member : plan.claims().keySet()) {
             for (Tree claim : plan.newClaims(member, newSet, copies())) {
-                if (move.namespace().get(Kind.CLAIM, Trees.name(claim)).isEmpty()) {
+                if (move.namespace().get(ApiResource.CLAIMS, Trees.name(claim)).isEmpty()) {
                     throw new CommandFailure(
                             ExitCode.CLUSTER_UNFIT,
                             "the claim %s is missing; give the same values as before, or %s"

@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.objects.MemberContainer;
 import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.json.Tree;
@@ -52,10 +53,11 @@ record VolumePod(Namespace namespace, ReleaseName release, Tree newSet) {
      */
     SortedMap<Integer, Tree> run(String action, Map<Integer, Task> tasks) throws InterruptedException {
         removeAll();
-        tasks.forEach((server, task) -> namespace.createIfMissing(Kind.POD, manifest(name(server), action, task)));
+        tasks.forEach(
+                (server, task) -> namespace.createIfMissing(ApiResource.PODS, manifest(name(server), action, task)));
         SortedMap<Integer, Tree> reports = new TreeMap<>();
         for (int server : tasks.keySet()) {
-            namespace.await(Kind.POD, name(server), "finished", pod -> pod.flatMap(VolumePod::end)
+            namespace.await(ApiResource.PODS, name(server), "finished", pod -> pod.flatMap(VolumePod::end)
                     .isPresent());
             reports.put(server, report(name(server)));
         }
@@ -85,18 +87,18 @@ record VolumePod(Namespace namespace, ReleaseName release, Tree newSet) {
 
     /** A claim cannot be deleted while a pod names it. */
     void removeAll() throws InterruptedException {
-        List<String> pods = namespace.list(Kind.POD).stream()
+        List<String> pods = namespace.list(ApiResource.PODS).stream()
                 .filter(pod -> release.text().equals(Trees.labels(pod).get(LABEL)))
                 .map(Trees::name)
                 .toList();
         pods.forEach(namespace::deleteQuickly);
         for (String pod : pods) {
-            namespace.remove(Kind.POD, pod);
+            namespace.remove(ApiResource.PODS, pod);
         }
     }
 
     private Tree report(String pod) {
-        Tree end = namespace.get(Kind.POD, pod).flatMap(VolumePod::end).orElseThrow();
+        Tree end = namespace.get(ApiResource.PODS, pod).flatMap(VolumePod::end).orElseThrow();
         String message =
                 end.text("message").or(() -> end.text("reason")).orElse("").strip();
         if (end.number("exitCode", 0) != 0) {

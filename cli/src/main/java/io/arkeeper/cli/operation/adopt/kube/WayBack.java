@@ -2,6 +2,7 @@ package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.objects.PodView;
 import io.arkeeper.core.adopt.OldReading;
@@ -52,7 +53,7 @@ record WayBack(Move move) {
     /** None where the user may not list Secrets. */
     private List<String> revisions(String release, String status) {
         try {
-            return move.namespace().list(Kind.SECRET, "owner=helm,name=" + release).stream()
+            return move.namespace().list(ApiResource.SECRETS, "owner=helm,name=" + release).stream()
                     .map(Trees::labels)
                     .filter(labels -> labels.getOrDefault("status", "").matches(status))
                     .map(labels -> labels.get("version"))
@@ -72,7 +73,7 @@ record WayBack(Move move) {
                     ? Optional.of("%s has no volume claims".formatted(move.old()))
                     : Optional.empty();
         }
-        return obstacle(move.old(), facts(), move.namespace().list(Kind.CLAIM));
+        return obstacle(move.old(), facts(), move.namespace().list(ApiResource.CLAIMS));
     }
 
     static Optional<String> obstacle(String old, Tree facts, List<Tree> claims) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -45,10 +44,22 @@ final class ClientUser {
         return names.getFirst();
     }
 
-    static void addTo(ZKClientConfig config, String user, String password) {
+    private static void addTo(ZKClientConfig config, String user, String password) {
         String login = "client-" + user;
-        Map<String, String> options = Map.of("username", user, "password", password);
-        Configuration.setConfiguration(new Further(current(), Map.of(login, options)));
+        AppConfigurationEntry[] entries = {
+            new AppConfigurationEntry(
+                    MODULE, LoginModuleControlFlag.REQUIRED, Map.of("username", user, "password", password))
+        };
+        Optional<Configuration> others = current();
+        Configuration.setConfiguration(new Configuration() {
+            @Override
+            public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+                return name.equals(login)
+                        ? entries
+                        : others.map(logins -> logins.getAppConfigurationEntry(name))
+                                .orElse(null);
+            }
+        });
         config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, login);
         config.setProperty("zookeeper.fips-mode", "false"); // otherwise it refuses DIGEST-MD5
     }
@@ -58,28 +69,6 @@ final class ClientUser {
             return Optional.of(Configuration.getConfiguration());
         } catch (SecurityException e) {
             return Optional.empty(); // there is none
-        }
-    }
-
-    /** Adds logins to those that exist. */
-    private static final class Further extends Configuration {
-
-        private final Optional<Configuration> before;
-        private final Map<String, Map<String, String>> options;
-
-        Further(Optional<Configuration> before, Map<String, Map<String, String>> options) {
-            this.before = before;
-            this.options = new HashMap<>(options);
-        }
-
-        @Override
-        public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
-            if (options.containsKey(name)) {
-                return new AppConfigurationEntry[] {
-                    new AppConfigurationEntry(MODULE, LoginModuleControlFlag.REQUIRED, options.get(name))
-                };
-            }
-            return before.map(others -> others.getAppConfigurationEntry(name)).orElse(null);
         }
     }
 }

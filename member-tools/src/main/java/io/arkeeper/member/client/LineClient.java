@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.arkeeper.core.database.Zxid;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.SynchronousQueue;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -120,7 +120,7 @@ public final class LineClient {
 
     private ClientReply set(String path, String data) throws KeeperException, InterruptedException, IOException {
         Stat stat = client.call(zk -> zk.setData(path, data.getBytes(UTF_8), -1));
-        return ClientReply.ok("set").with("path", path).with("zxid", hex(stat.getMzxid()));
+        return ClientReply.ok("set").with("path", path).with("zxid", Zxid.text(stat.getMzxid()));
     }
 
     private ClientReply get(String path) throws KeeperException, InterruptedException, IOException {
@@ -129,7 +129,7 @@ public final class LineClient {
         return ClientReply.ok("get")
                 .with("path", path)
                 .with("data", data == null ? "" : new String(data, UTF_8))
-                .with("zxid", hex(stat.getMzxid()));
+                .with("zxid", Zxid.text(stat.getMzxid()));
     }
 
     private ClientReply exists(String path) throws KeeperException, InterruptedException, IOException {
@@ -140,13 +140,8 @@ public final class LineClient {
 
     private ClientReply sync(String path) throws KeeperException, InterruptedException, IOException {
         client.call(zk -> {
-            SynchronousQueue<Integer> result = new SynchronousQueue<>();
-            zk.sync(path, (code, same, context) -> put(result, code), null);
-            int code = result.take();
-            if (code != KeeperException.Code.OK.intValue()) {
-                throw KeeperException.create(KeeperException.Code.get(code), path);
-            }
-            return code;
+            zk.sync(path);
+            return path;
         });
         return ClientReply.ok("sync").with("path", path);
     }
@@ -164,20 +159,8 @@ public final class LineClient {
         return request.equals("write-stop") ? writer.stop() : writer.progress();
     }
 
-    private static String hex(long zxid) {
-        return "0x" + Long.toHexString(zxid);
-    }
-
     private static double millisSince(long startNanos) {
         return Math.round((System.nanoTime() - startNanos) / 10_000.0) / 100.0;
-    }
-
-    private static void put(SynchronousQueue<Integer> queue, int code) {
-        try {
-            queue.put(code);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private ClientReply check(String prefix, int expected) throws KeeperException, InterruptedException, IOException {

@@ -46,20 +46,24 @@ final class SteadyWriter {
     private void write() {
         long lastNanos = System.nanoTime();
         Instant lastAt = Instant.now();
-        while (!stopping) {
-            if (tryNext()) {
-                long now = System.nanoTime();
-                if (now - lastNanos > longestGapNanos) {
-                    longestGapNanos = now - lastNanos;
-                    gapStartedAt = lastAt;
+        try {
+            while (!stopping) {
+                if (tryNext()) {
+                    long now = System.nanoTime();
+                    if (now - lastNanos > longestGapNanos) {
+                        longestGapNanos = now - lastNanos;
+                        gapStartedAt = lastAt;
+                    }
+                    lastNanos = now;
+                    lastAt = Instant.now();
                 }
-                lastNanos = now;
-                lastAt = Instant.now();
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private boolean tryNext() {
+    private boolean tryNext() throws InterruptedException {
         int number = acknowledged + 1;
         String path = path(prefix, number);
         try {
@@ -68,26 +72,14 @@ final class SteadyWriter {
                     Integer.toString(number).getBytes(UTF_8),
                     ZooDefs.Ids.OPEN_ACL_UNSAFE,
                     CreateMode.PERSISTENT));
-            acknowledged = number;
-            return true;
         } catch (KeeperException.NodeExistsException e) {
-            acknowledged = number;
-            return true;
+            // An earlier attempt was carried out.
         } catch (KeeperException | IOException e) {
-            return pause();
-        } catch (InterruptedException e) {
-            stopping = true;
+            Thread.sleep(AFTER_FAILURE);
             return false;
         }
-    }
-
-    private boolean pause() {
-        try {
-            Thread.sleep(AFTER_FAILURE);
-        } catch (InterruptedException e) {
-            stopping = true;
-        }
-        return false;
+        acknowledged = number;
+        return true;
     }
 
     ClientReply stop() throws InterruptedException {

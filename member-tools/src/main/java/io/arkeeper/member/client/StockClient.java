@@ -3,8 +3,6 @@ package io.arkeeper.member.client;
 import java.io.IOException;
 import java.time.Duration;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
@@ -79,7 +77,7 @@ final class StockClient {
 
     private synchronized ZooKeeper current() throws IOException {
         if (client == null) {
-            client = new ZooKeeper(servers, Math.toIntExact(sessionTimeout.toMillis()), new Ignore(), config);
+            client = new ZooKeeper(servers, Math.toIntExact(sessionTimeout.toMillis()), _ -> {}, config);
         }
         return client;
     }
@@ -102,13 +100,6 @@ final class StockClient {
         if (client != null) {
             client.close();
             client = null;
-        }
-    }
-
-    private static final class Ignore implements Watcher {
-        @Override
-        public void process(WatchedEvent event) {
-            // the state is asked for when it matters
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +28,6 @@ public final class WriteAndRead {
     private final String path;
     private final String value;
     private final ZKClientConfig config;
-
-    WriteAndRead(String servers, String path, String value) {
-        this(servers, path, value, new ZKClientConfig());
-    }
 
     WriteAndRead(String servers, String path, String value, ZKClientConfig config) {
         this.config = config;
@@ -75,65 +72,50 @@ public final class WriteAndRead {
 
     /** Writes, reads and deletes the node once, and returns the sentence for success. Each failure is an exception. */
     String once() throws KeeperException, IOException, InterruptedException {
-        String writtenTo = write();
+        String writtenTo = inNewSession(this::create);
         try {
             return "%s: wrote %s through %s, read it through %s, and deleted it"
-                    .formatted(servers, path, writtenTo, read());
+                    .formatted(servers, path, writtenTo, inNewSession(this::read));
         } finally {
-            delete();
+            inNewSession(this::delete);
         }
     }
 
-    private String write() throws KeeperException, IOException, InterruptedException {
+    /** Returns the server that has answered. */
+    private String inNewSession(StockClient.Request<?> request)
+            throws KeeperException, IOException, InterruptedException {
         StockClient client = new StockClient(servers, SESSION_TIMEOUT, config);
         try {
-            client.call(zk -> create(zk, path, value));
+            client.call(request);
             return client.server();
         } finally {
             client.close();
         }
     }
 
-    private static String create(org.apache.zookeeper.ZooKeeper zk, String path, String value)
-            throws KeeperException, InterruptedException {
+    private String create(ZooKeeper zk) throws KeeperException, InterruptedException {
         try {
             return zk.create(path, value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         } catch (KeeperException.NodeExistsException e) {
-            return path; // an earlier attempt was carried out and only its answer was lost
+            return path; // An earlier attempt was carried out, and only its answer was lost.
         }
     }
 
-    private String read() throws KeeperException, IOException, InterruptedException {
-        StockClient client = new StockClient(servers, SESSION_TIMEOUT, config);
-        try {
-            client.call(zk -> {
-                zk.sync(
-                        path,
-                        (code, same, context) -> {},
-                        null); // this member may be behind the one that was written to
-                return zk;
-            });
-            String found = new String(client.call(zk -> zk.getData(path, false, null)), UTF_8);
-            if (!found.equals(value)) {
-                throw new IllegalStateException("%s is %s, expected %s".formatted(path, found, value));
-            }
-            return client.server();
-        } finally {
-            client.close();
+    private String read(ZooKeeper zk) throws KeeperException, InterruptedException {
+        zk.sync(path); // This member may be behind the one that was written to.
+        String found = new String(zk.getData(path, false, null), UTF_8);
+        if (!found.equals(value)) {
+            throw new IllegalStateException("%s is %s, expected %s".formatted(path, found, value));
         }
+        return found;
     }
 
-    private void delete() throws KeeperException, IOException, InterruptedException {
-        StockClient client = new StockClient(servers, SESSION_TIMEOUT, config);
+    private String delete(ZooKeeper zk) throws KeeperException, InterruptedException {
         try {
-            client.call(zk -> {
-                zk.delete(path, -1);
-                return path;
-            });
+            zk.delete(path, -1);
         } catch (KeeperException.NoNodeException e) {
-            // an earlier attempt was carried out
-        } finally {
-            client.close();
+            // An earlier attempt was carried out.
         }
+        return path;
     }
 }

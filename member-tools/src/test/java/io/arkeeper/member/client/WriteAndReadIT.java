@@ -38,7 +38,7 @@ final class WriteAndReadIT {
         try (TestMember member = TestMember.start(TestMember.settings(root, 0, 1))) {
             await().atMost(DEADLINE).until(() -> member.get("/readyz").statusCode() == 200);
 
-            String told = new WriteAndRead(member.clients(), "/a", "value").once();
+            String told = new WriteAndRead(member.clients(), "/a", "value", new ZKClientConfig()).once();
 
             assertThat(told)
                     .startsWith(member.clients() + ": wrote /a through ")
@@ -85,7 +85,7 @@ final class WriteAndReadIT {
 
     @Test
     void timesOutWithoutAServer() throws Exception {
-        assertThat(new WriteAndRead("127.0.77.2:1", "/a", "value").tryFor(Duration.ofSeconds(1)))
+        assertThat(new WriteAndRead("127.0.77.2:1", "/a", "value", new ZKClientConfig()).tryFor(Duration.ofSeconds(1)))
                 .isFalse();
     }
 
@@ -98,7 +98,7 @@ final class WriteAndReadIT {
                 client.create("/a", "other".getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
 
-            assertThatThrownBy(() -> new WriteAndRead(member.clients(), "/a", "value").once())
+            assertThatThrownBy(() -> new WriteAndRead(member.clients(), "/a", "value", new ZKClientConfig()).once())
                     .hasMessage("/a is other, expected value");
         }
     }

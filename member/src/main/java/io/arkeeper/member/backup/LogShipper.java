@@ -167,9 +167,7 @@ final class LogShipper {
                         .findFirst()
                         .filter(id -> !id.ensemble().equals(ensemble))
                         .map(archive::files);
-        if (replaced.isPresent()
-                && replaced.get().head().map(Position::zxid).orElse(0L)
-                        < lost.get().zxid()) {
+        if (replaced.isPresent() && replaced.get().headZxid() < lost.get().zxid()) {
             replaced.get().add(lost.get());
         }
     }

@@ -5,15 +5,15 @@ package io.arkeeper.member.backup.archive;
  * lets that grow to the heap's limit before it collects there. The pod's memory is shared with the member.
  */
 final class GarbageLimit {
-    private static final long LEAST_BYTES = 80 << 20; // more than the young generation
+    private static final long MIN_BYTES = 80 << 20; // more than the young generation
 
-    private long limit = LEAST_BYTES;
+    private long limit = MIN_BYTES;
 
     /** Collects when the used heap has doubled, so that the cost stays low with many live objects. */
     void check() {
         if (used() > limit) {
             System.gc();
-            limit = Math.max(LEAST_BYTES, 2 * used());
+            limit = Math.max(MIN_BYTES, 2 * used());
         }
     }
 

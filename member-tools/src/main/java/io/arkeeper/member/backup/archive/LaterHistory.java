@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * Reads what a backup has after a moment, in all later timelines too, for the sequence numbers that were issued there.
@@ -22,23 +21,23 @@ import java.util.stream.IntStream;
 public final class LaterHistory {
 
     /** The default retention under constant writes. Beyond it, the time of a restore would grow with the retention. */
-    public static final int MOST_FILES = 310_000;
+    public static final int MAX_FILES = 310_000;
 
     private static final int FILES_AT_ONCE = 1000;
     private static final int FILES_TO_REPORT = 10_000;
 
     private final Archive archive;
     private final SequenceNumbers numbers;
-    private final int mostFiles;
+    private final int maxFiles;
     private final Consumer<String> say;
     private int filesRead;
     private Optional<String> firstGap = Optional.empty();
 
-    /** @param mostFiles of the log; after them, only snapshots are read */
-    public LaterHistory(Archive archive, SequenceNumbers numbers, int mostFiles, Consumer<String> say) {
+    /** @param maxFiles of the log; after them, only snapshots are read */
+    public LaterHistory(Archive archive, SequenceNumbers numbers, int maxFiles, Consumer<String> say) {
         this.archive = archive;
         this.numbers = numbers;
-        this.mostFiles = mostFiles;
+        this.maxFiles = maxFiles;
         this.say = say;
     }
 
@@ -84,9 +83,9 @@ public final class LaterHistory {
             TimelineFiles.Pieces pieces = files.pieces(reached, Long.MAX_VALUE);
             List<LogPiece> batch = new ArrayList<>();
             for (Optional<LogPiece> piece = pieces.next(); piece.isPresent(); piece = pieces.next()) {
-                if (filesRead + batch.size() >= mostFiles) {
+                if (filesRead + batch.size() >= maxFiles) {
                     read(batch);
-                    skip(Long.MAX_VALUE, "only the first %d files of the later log were read".formatted(mostFiles));
+                    skip(Long.MAX_VALUE, "only the first %d files of the later log were read".formatted(maxFiles));
                     break;
                 }
                 batch.add(piece.get());
@@ -105,7 +104,7 @@ public final class LaterHistory {
 
         /** Empties the batch. */
         private void read(List<LogPiece> batch) throws IOException {
-            ReadAhead contents = new ReadAhead(batch.stream().map(piece -> () -> files.read(piece)));
+            ReadAhead contents = files.open(batch);
             for (LogPiece piece : batch) {
                 if (reached > 0 && piece.after() > reached) {
                     skip(piece.after(), missing());
@@ -125,8 +124,7 @@ public final class LaterHistory {
 
         private void read(ArchivedSnapshot snapshot) throws IOException {
             try {
-                numbers.addSnapshot(new ReadAhead(
-                        IntStream.rangeClosed(0, snapshot.parts()).mapToObj(part -> () -> files.read(snapshot, part))));
+                numbers.addSnapshot(files.open(snapshot));
             } catch (DamagedBackup | MissingKey e) {
                 noteGap(reason(e));
             }

@@ -64,7 +64,7 @@ public final class LogWalk {
             long after = since.filter(place -> place.number() == number)
                     .map(Place::zxid)
                     .orElse(0L);
-            long head = archive.files(timeline.id()).head().map(Position::zxid).orElse(0L);
+            long head = archive.files(timeline.id()).headZxid();
             Optional<Long> chosen =
                     until.filter(place -> place.number() == number).map(Place::zxid);
             read(timeline, after, chosen.orElse(head));

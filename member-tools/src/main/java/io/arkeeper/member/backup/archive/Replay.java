@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /** The tree of one moment without ephemeral nodes: a snapshot and the transactions after it, checked by their digests. */
 public final class Replay {
@@ -43,10 +42,9 @@ public final class Replay {
         this.snapshot = snapshot;
         this.upTo = upTo;
         this.reached = new Position(snapshot.start(), Instant.EPOCH);
-        this.tree = new ReplayedTree(new ReadAhead(
-                IntStream.rangeClosed(0, snapshot.parts()).mapToObj(part -> () -> files.read(snapshot, part))));
+        this.tree = new ReplayedTree(files.open(snapshot));
         List<LogPiece> chain = timeline.chain(snapshot);
-        ReadAhead pieces = new ReadAhead(chain.stream().map(piece -> () -> files.read(piece)));
+        ReadAhead pieces = files.open(chain);
         for (LogPiece piece : chain) {
             if (reached.zxid() == upTo || !apply(piece, next(pieces))) {
                 break;

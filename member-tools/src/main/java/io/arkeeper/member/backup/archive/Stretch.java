@@ -13,7 +13,6 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** A snapshot and the log after it, read once and in order, as far as no file is missing or unreadable. */
 public final class Stretch {
@@ -77,11 +76,7 @@ public final class Stretch {
 
     /** Only reads the znodes. */
     public static void readSnapshot(TimelineFiles files, ArchivedSnapshot snapshot, Reader reader) throws IOException {
-        reader.begin(
-                files.id(),
-                snapshot,
-                new ReadAhead(
-                        IntStream.rangeClosed(0, snapshot.parts()).mapToObj(part -> () -> files.read(snapshot, part))));
+        reader.begin(files.id(), snapshot, files.open(snapshot));
     }
 
     void read(Reader reader) throws IOException {
@@ -113,7 +108,7 @@ public final class Stretch {
     /** Pieces of two leaders may overlap, and then their folders do too. */
     private void read(List<LogPiece> listed, Reader reader) throws IOException {
         List<LogPiece> chain = new Timeline(files.id(), List.of(), listed).chainAfter(reached.zxid());
-        ReadAhead contents = new ReadAhead(chain.stream().map(piece -> () -> files.read(piece)));
+        ReadAhead contents = files.open(chain);
         for (LogPiece piece : chain) {
             garbage.check();
             for (LogRecords records = new LogRecords(contents.next().orElseThrow()); records.next(); ) {

@@ -180,7 +180,7 @@ public record IncidentReader(Archive archive, List<Outline> timelines, ReadProgr
                 .findFirst()
                 .orElseThrow();
         Outline newest = timelines.getLast();
-        long head = archive.files(newest.id()).head().map(Position::zxid).orElse(0L);
+        long head = archive.files(newest.id()).headZxid();
         if (newest.snapshotsFor(head).isEmpty()) {
             throw new IOException("the newest timeline has no complete snapshot");
         }

@@ -6,6 +6,7 @@ import io.arkeeper.core.history.Operation;
 import io.arkeeper.core.history.PastDifference;
 import io.arkeeper.core.history.PastZnode;
 import io.arkeeper.member.backup.archive.Stretch;
+import io.arkeeper.member.backup.store.Hashes;
 import io.arkeeper.member.server.files.LogRecords;
 import io.arkeeper.member.server.files.LoggedTransaction;
 import io.arkeeper.member.server.files.LoggedTransaction.Create;
@@ -19,8 +20,7 @@ import io.arkeeper.member.server.files.SnapshotZnodes;
 import io.arkeeper.member.server.files.StoredZnode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -95,13 +95,7 @@ public final class PathState implements Stretch.Reader {
     }
 
     private byte[] kept(String path, byte[] data) {
-        try {
-            return path.equals(scope.root())
-                    ? data
-                    : MessageDigest.getInstance("SHA-256").digest(data);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return path.equals(scope.root()) ? data : Hashes.digest("SHA-256", ByteBuffer.wrap(data));
     }
 
     SortedMap<String, StoredZnode> znodes() {

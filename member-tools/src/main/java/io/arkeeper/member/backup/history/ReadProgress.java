@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /** Says how far the reading is, about once a second. */
 public final class ReadProgress {
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final Consumer<String> say;
     private long transactions;
@@ -23,7 +23,7 @@ public final class ReadProgress {
 
     void transaction(Position position) {
         transactions++;
-        if (System.nanoTime() - saidAt >= EVERY.toNanos()) {
+        if (System.nanoTime() - saidAt >= INTERVAL.toNanos()) {
             saidAt = System.nanoTime();
             say.accept("read %s transactions, up to %s".formatted(transactions, position.time()));
         }

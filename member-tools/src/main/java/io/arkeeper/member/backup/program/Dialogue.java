@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 final class Dialogue {
 
     // A process in a pod may never see the end of its input, and this one holds a whole tree.
-    private static final Duration TO_ANSWER = Duration.ofMinutes(30);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(30);
 
     private final BufferedReader in;
     private final PrintStream out;
@@ -53,12 +53,13 @@ final class Dialogue {
         FutureTask<String> line = new FutureTask<>(in::readLine);
         Thread.ofPlatform().daemon().start(line);
         try {
-            return Optional.ofNullable(line.get(TO_ANSWER.toSeconds(), TimeUnit.SECONDS))
+            return Optional.ofNullable(line.get(ANSWER_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                     .flatMap(ProgramLine::parse)
                     .orElseThrow(() -> new IOException("the command has ended"));
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
             throw new IOException(
-                    "the command did not answer within %d minutes; run it again".formatted(TO_ANSWER.toMinutes()), e);
+                    "the command did not answer within %d minutes; run it again".formatted(ANSWER_TIMEOUT.toMinutes()),
+                    e);
         }
     }
 }

@@ -1,15 +1,12 @@
 package io.arkeeper.member.backup.program;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.member.client.ControlPort;
 import io.arkeeper.member.server.files.ZnodeKind;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,11 +17,11 @@ import java.util.Map;
 /**
  * Asks the member for the kinds of znodes. ZooKeeper shows containers and TTL nodes to clients as persistent ones.
  *
- * @param control address and port of the member that the program's session is connected to
+ * @param control of the member that the program's session is connected to
  */
-record LiveKinds(String control) {
+record LiveKinds(ControlPort control) {
 
-    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int BATCH_CHARACTERS = 12_000; // in JSON well below the 64 KiB that the route always takes
 
     /** Without the znodes that are gone. */
@@ -46,20 +43,13 @@ record LiveKinds(String control) {
 
     /** Any zxid makes a follower answer too. It has applied what the session has read from it. */
     private Tree ask(List<String> paths) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection)
-                URI.create("http://" + control + "/data/owners").toURL().openConnection(Proxy.NO_PROXY);
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        connection.setRequestProperty("Content-Type", "application/json");
-        connection.setDoOutput(true);
-        connection
-                .getOutputStream()
-                .write(JSON.std.asString(Map.of("paths", paths, "zxid", "0x0")).getBytes(UTF_8));
-        if (connection.getResponseCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-            return Tree.strict(Map.of()); // a local member of version 0.2.0, of which the command warns
-        }
-        try (InputStream body = connection.getInputStream()) {
-            return Tree.strict(JSON.std.mapFrom(body));
-        }
+        ControlPort.Answer answer = control.post(
+                "/data/owners", "application/json", JSON.std.asString(Map.of("paths", paths, "zxid", "0x0")), TIMEOUT);
+        return switch (answer.status()) {
+            case HttpURLConnection.HTTP_OK -> Tree.strict(JSON.std.mapFrom(answer.body()));
+            // A local member of version 0.2.0 lacks the route, and the command warns of that.
+            case HttpURLConnection.HTTP_NOT_FOUND -> Tree.strict(Map.of());
+            default -> throw new IOException("HTTP %d: %s".formatted(answer.status(), answer.body()));
+        };
     }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.member.backup.program;
 
 import io.arkeeper.core.backup.PathDifference;
+import io.arkeeper.member.backup.history.ZnodePaths;
 import io.arkeeper.member.server.files.ReplayedTree;
 import io.arkeeper.member.server.files.SequenceNumbers;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ final class PathComparison {
             } else {
                 compareCounter(parent, stat);
             }
-            parent = child(parent, name);
+            parent = ZnodePaths.child(parent, name);
         }
         return true;
     }
@@ -126,7 +127,7 @@ final class PathComparison {
         }
         boolean hasChildren = false;
         for (String name : present) {
-            hasChildren |= compare(child(path, name));
+            hasChildren |= compare(ZnodePaths.child(path, name));
         }
         if (wanted.isPresent()) {
             addUnless(Arrays.equals(data, wanted.get().data()), PathChange.Kind.DATA, path, stat.getVersion());
@@ -173,7 +174,7 @@ final class PathComparison {
         backup.znode(path).orElseThrow().children().stream()
                 .filter(name -> !present.contains(name))
                 .sorted()
-                .forEach(name -> create(child(path, name)));
+                .forEach(name -> create(ZnodePaths.child(path, name)));
     }
 
     /** A znode that has existed since the moment has counted all that it issued. Returns whether it may be another. */
@@ -207,14 +208,5 @@ final class PathComparison {
     /** The counter counts creations; the cversion that clients see counts deletions too. */
     static int counter(Stat stat) {
         return (stat.getCversion() + stat.getNumChildren()) >>> 1;
-    }
-
-    /** Whether the path is that of the ancestor, or lies below it. */
-    static boolean isIn(String path, String ancestor) {
-        return path.equals(ancestor) || path.startsWith(child(ancestor, ""));
-    }
-
-    static String child(String parent, String name) {
-        return parent.equals("/") ? parent + name : parent + "/" + name;
     }
 }

@@ -54,7 +54,7 @@ record PathCounters(ProgramRequest request, Archive archive, Replay replay, Dial
     }
 
     private void read(Archive backup, SequenceNumbers numbers) throws IOException {
-        new LaterHistory(backup, numbers, LaterHistory.MOST_FILES, dialogue::say)
+        new LaterHistory(backup, numbers, LaterHistory.MAX_FILES, dialogue::say)
                 .readAfter(replay.timeline(), replay.reached().zxid())
                 .ifPresent(this::warn);
     }

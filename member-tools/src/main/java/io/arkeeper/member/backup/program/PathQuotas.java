@@ -3,6 +3,7 @@ package io.arkeeper.member.backup.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.backup.PathDifference;
+import io.arkeeper.member.backup.history.ZnodePaths;
 import io.arkeeper.member.backup.program.PathChange.Kind;
 import io.arkeeper.member.server.files.ReplayedTree;
 import java.util.ArrayList;
@@ -79,8 +80,8 @@ final class PathQuotas {
         all.addAll(present);
         List<String> restored = new ArrayList<>();
         for (String quota : all.stream().filter(this::differs).toList()) {
-            boolean isAbove = PathComparison.isIn(path, quota);
-            if (PathComparison.isIn(quota, path) || (isAbove && creates(plan, quota))) {
+            boolean isAbove = ZnodePaths.isAtOrBelow(path, quota);
+            if (ZnodePaths.isAtOrBelow(quota, path) || (isAbove && creates(plan, quota))) {
                 restored.add(quota);
             } else if (isAbove) {
                 obstacles.add(kept(
@@ -124,7 +125,7 @@ final class PathQuotas {
     private Optional<String> nestedWith(String quota) {
         return present.stream()
                 .filter(other -> !wanted.contains(other))
-                .filter(other -> PathComparison.isIn(other, quota) || PathComparison.isIn(quota, other))
+                .filter(other -> ZnodePaths.isAtOrBelow(other, quota) || ZnodePaths.isAtOrBelow(quota, other))
                 .findFirst();
     }
 

@@ -1,6 +1,7 @@
 package io.arkeeper.member.backup.program;
 
 import io.arkeeper.core.backup.PathDifference;
+import io.arkeeper.member.backup.history.ZnodePaths;
 import io.arkeeper.member.backup.program.PathChange.Kind;
 import io.arkeeper.member.server.files.ReplayedTree;
 import io.arkeeper.member.server.files.SequenceNumbers;
@@ -123,7 +124,7 @@ record PathRequests(ReplayedTree backup, int limit) {
 
     /** Only the creation of a child advances a counter. The same transaction deletes it. */
     static List<Op> advance(PathChange change) {
-        String child = PathComparison.child(change.path(), SequenceNumbers.childBefore(change.number()));
+        String child = ZnodePaths.child(change.path(), SequenceNumbers.childBefore(change.number()));
         return List.of(
                 Op.create(child, null, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT), Op.delete(child, -1));
     }

@@ -14,7 +14,8 @@ import io.arkeeper.member.backup.archive.Place;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.backup.history.LastDeletion;
 import io.arkeeper.member.backup.history.ReadProgress;
-import io.arkeeper.member.client.SuperuserShell;
+import io.arkeeper.member.client.ControlPort;
+import io.arkeeper.member.client.SuperuserLogin;
 import io.arkeeper.member.server.files.SequenceNumbers;
 import io.arkeeper.member.server.files.ZnodeKind;
 import java.io.IOException;
@@ -63,23 +64,21 @@ record PathTask(Archive archive, Dialogue dialogue) {
         if (replay.tree().znode(path).isEmpty()) {
             throw missing(request, catalog, path, replay);
         }
-        try (ZooKeeper live = SuperuserShell.session(
-                request.required("user"),
-                request.required("pod"),
-                request.required("client"),
-                request.required("control"))) {
+        ControlPort control = new ControlPort(request.required("control"));
+        try (ZooKeeper live = new SuperuserLogin(
+                        request.required("user"), request.required("pod"), request.required("client"), control)
+                .open()) {
             PathRequests requests = new PathRequests(replay.tree(), Integer.parseInt(request.required("requestBytes")));
             PathCounters counters = new PathCounters(request, archive, replay, dialogue);
-            Planner planner = new Planner(
-                    path, requests, live, new LiveKinds(request.required("control")), counters.isSameHistory());
+            Planner planner = new Planner(path, requests, live, new LiveKinds(control), counters.isSameHistory());
             PathComparison comparison = planner.compare();
             SequenceNumbers later = counters.later(comparison.withNewCounters(), unsaved.loss());
             PathPlan plan = planner.plan(comparison, later);
             boolean dryRun = request.isTrue("dryRun");
-            int most = dryRun ? Integer.MAX_VALUE : SHOWN;
-            show(request, plan.changes(), PathChange::difference, most);
-            show(request, plan.remarks(), Function.identity(), most);
-            show(request, plan.obstacles(), Function.identity(), most);
+            int limit = dryRun ? Integer.MAX_VALUE : SHOWN;
+            show(request, plan.changes(), PathChange::difference, limit);
+            show(request, plan.remarks(), Function.identity(), limit);
+            show(request, plan.obstacles(), Function.identity(), limit);
             new SaslUsers(replay.tree(), request, dialogue).check(plan);
             unsaved.requireAccepted(plan, live);
             boolean writes = !dryRun && !plan.changes().isEmpty();
@@ -225,9 +224,9 @@ record PathTask(Archive archive, Dialogue dialogue) {
     }
 
     /** In parts, because the heap already holds a whole tree. Commands of version 0.1.0 get lines for people. */
-    private <T> void show(ProgramRequest request, List<T> all, Function<T, PathDifference> difference, int most)
+    private <T> void show(ProgramRequest request, List<T> all, Function<T, PathDifference> difference, int limit)
             throws IOException {
-        int shown = Math.min(most, all.size());
+        int shown = Math.min(limit, all.size());
         for (int from = 0; from < shown; from += PER_LINE) {
             int to = Math.min(from + PER_LINE, shown);
             PathDifferences part = new PathDifferences(

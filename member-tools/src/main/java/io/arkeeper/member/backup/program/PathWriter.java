@@ -25,7 +25,7 @@ final class PathWriter {
     private static final int IN_FLIGHT = 32;
     private static final int LARGE_BYTES = 128 << 10; // limits.largeRequestBytes may have room for only one above it
     private static final int NUMBERS_AT_ONCE = 200;
-    private static final int MOST_NUMBERS = 100_000; // about 20 MB of log
+    private static final int MAX_NUMBERS = 100_000; // about 20 MB of log
 
     private final PathRequests requests;
     private final ZooKeeper live;
@@ -121,7 +121,7 @@ final class PathWriter {
         try {
             Stat stat = live.exists(change.path(), false);
             int missing = stat == null ? 0 : change.number() - PathComparison.counter(stat);
-            if (missing > MOST_NUMBERS) {
+            if (missing > MAX_NUMBERS) {
                 refused.put(change, COUNTER_BEHIND);
             } else if (missing > 0) {
                 count(PathRequests.advance(change), missing);

@@ -49,10 +49,12 @@ record ProgramRequest(Map<String, Object> fields) {
 
     /** The command has refused future times already, by its own clock. */
     Moment moment(String key) {
-        return new MomentParser(
-                        text("now").map(Instant::parse).orElseGet(Instant::now).plus(Duration.ofDays(1)),
-                        ZoneOffset.UTC)
+        return new MomentParser(now().plus(Duration.ofDays(1)), ZoneOffset.UTC)
                 .parse(text(key).orElse("latest"));
+    }
+
+    private Instant now() {
+        return text("now").map(Instant::parse).orElseGet(Instant::now);
     }
 
     /** Whether it is about the backup that this ensemble writes to. */
@@ -67,7 +69,7 @@ record ProgramRequest(Map<String, Object> fields) {
 
     /** As the user sees it: by the command's clock, and with what the leader knows. */
     Catalog catalog(Archive archive) throws IOException {
-        Catalog catalog = archive.catalog(text("now").map(Instant::parse).orElseGet(Instant::now));
+        Catalog catalog = archive.catalog(now());
         return present().map(catalog::knowing).orElse(catalog);
     }
 

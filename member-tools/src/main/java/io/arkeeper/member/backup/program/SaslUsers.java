@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup.program;
 
+import io.arkeeper.member.backup.history.ZnodePaths;
 import io.arkeeper.member.server.files.ReplayedTree;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,7 +20,7 @@ record SaslUsers(ReplayedTree backup, ProgramRequest request, Dialogue dialogue)
             String path = open.pop();
             ReplayedTree.Znode znode = backup.znode(path).orElseThrow();
             addUsers(znode, named);
-            znode.children().forEach(name -> open.push(PathComparison.child(path, name)));
+            znode.children().forEach(name -> open.push(ZnodePaths.child(path, name)));
         }
         warn(named);
     }

@@ -52,7 +52,7 @@ record UnsavedData(long saved, Optional<Position> end, Optional<Loss> loss, Prog
             try {
                 inOwn = request.ownArchive().catalog().savedOf(present.ensemble());
             } catch (InvalidSetting none) {
-                reported = -1;
+                // The ensemble has no backup.target, so nothing else is saved.
             } catch (IOException unreachable) {
                 reported = present.archived();
             }

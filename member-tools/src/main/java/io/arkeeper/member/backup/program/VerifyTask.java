@@ -3,7 +3,6 @@ package io.arkeeper.member.backup.program;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ArchivedSnapshot;
 import io.arkeeper.core.backup.Outline;
-import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
@@ -61,7 +60,7 @@ record VerifyTask(Archive archive, Dialogue dialogue) {
     }
 
     private long head(Outline timeline) throws IOException {
-        return archive.files(timeline.id()).head().map(Position::zxid).orElse(0L);
+        return archive.files(timeline.id()).headZxid();
     }
 
     private void verify(Outline timeline, ArchivedSnapshot snapshot, long upTo) throws IOException {

@@ -24,7 +24,8 @@ import io.arkeeper.member.backup.archive.LaterHistory;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.backup.archive.TimelineFiles;
 import io.arkeeper.member.backup.store.FolderStore;
-import io.arkeeper.member.client.SuperuserShell;
+import io.arkeeper.member.client.ControlPort;
+import io.arkeeper.member.client.SuperuserLogin;
 import io.arkeeper.member.config.AuthSettings;
 import io.arkeeper.member.server.files.ByteSink;
 import io.arkeeper.member.server.files.ReplayedTree;
@@ -284,8 +285,10 @@ final class PathRestoreIT {
         client.multi(advance);
         assertThat(issue("/millions", 1)).isEqualTo(1);
         Map<String, Object> context = context();
-        try (ZooKeeper superuser = SuperuserShell.session(
-                "test", "zk-0", (String) context.get("client"), (String) context.get("control"))) {
+        try (ZooKeeper superuser = new SuperuserLogin(
+                        "test", "zk-0", (String) context.get("client"), new ControlPort((String)
+                                context.get("control")))
+                .open()) {
             assertThatThrownBy(() -> superuser.multi(List.of(advance.getFirst(), Op.delete("/none", -1))))
                     .isInstanceOf(KeeperException.NoNodeException.class);
             assertThat(issue("/millions", 1)).as("after a multi that failed").isEqualTo(2);

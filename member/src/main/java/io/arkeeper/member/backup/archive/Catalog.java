@@ -269,7 +269,7 @@ public record Catalog(Archive archive, List<Outline> timelines, Instant now, Opt
     }
 
     private long head(Outline timeline) throws IOException {
-        return archive.files(timeline.id()).head().map(Position::zxid).orElse(0L);
+        return archive.files(timeline.id()).headZxid();
     }
 
     private Outline outline(TimelineId id) {

@@ -15,7 +15,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** Reads files in their order, and some in advance: a day's log has many small files, and each request takes its time. */
-final class ReadAhead extends InputStream {
+public final class ReadAhead extends InputStream {
 
     private static final int AHEAD = 4;
 
@@ -28,7 +28,7 @@ final class ReadAhead extends InputStream {
     }
 
     /** The next file as a whole; empty after the last. */
-    Optional<byte[]> next() throws IOException {
+    public Optional<byte[]> next() throws IOException {
         while (pending.size() < AHEAD && files.hasNext()) {
             FutureTask<byte[]> read = new FutureTask<>(files.next());
             Thread.ofVirtual().start(read);

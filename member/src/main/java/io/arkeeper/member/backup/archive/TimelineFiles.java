@@ -12,6 +12,7 @@ import io.arkeeper.member.backup.store.ObjectStore;
 import io.arkeeper.member.server.files.ByteSink;
 import io.arkeeper.member.server.files.LogRecords;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -122,6 +123,11 @@ public final class TimelineFiles {
         return ends.stream().max(Comparator.comparingLong(Position::zxid));
     }
 
+    /** The zxid of {@link #head}; 0 if the timeline has no transaction. */
+    public long headZxid() throws IOException {
+        return head().map(Position::zxid).orElse(0L);
+    }
+
     /**
      * One folder more than names suggest: a former leader may have begun a folder after its successor did. A listing
      * goes only forwards, so it starts at earlier and earlier snapshots until it has these two.
@@ -215,6 +221,16 @@ public final class TimelineFiles {
     /** @param number 0 for the ACLs, then the parts */
     public byte[] read(ArchivedSnapshot snapshot, int number) throws IOException {
         return content(number == 0 ? snapshots + snapshot.name() : znodes + name(snapshot.start()) + number);
+    }
+
+    /** The ACLs and the znodes of a snapshot as one stream. */
+    public InputStream open(ArchivedSnapshot snapshot) {
+        return new ReadAhead(IntStream.rangeClosed(0, snapshot.parts()).mapToObj(part -> () -> read(snapshot, part)));
+    }
+
+    /** The contents of the pieces, in their order. */
+    public ReadAhead open(List<LogPiece> pieces) {
+        return new ReadAhead(pieces.stream().map(piece -> () -> read(piece)));
     }
 
     List<Position> transactions(LogPiece piece) throws IOException {

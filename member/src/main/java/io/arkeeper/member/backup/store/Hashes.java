@@ -38,7 +38,7 @@ public final class Hashes {
         return ByteBuffer.allocate(Integer.BYTES).putInt((int) sum.getValue()).array();
     }
 
-    static byte[] digest(String algorithm, ByteBuffer bytes) {
+    public static byte[] digest(String algorithm, ByteBuffer bytes) {
         try {
             MessageDigest digest = MessageDigest.getInstance(algorithm);
             digest.update(bytes.slice());

@@ -3,7 +3,7 @@ package io.arkeeper.cli.bundle;
 import io.arkeeper.bundle.archive.BundleFile;
 import io.arkeeper.bundle.archive.BundleWriter;
 import io.arkeeper.bundle.trust.Verifier;
-import io.arkeeper.cli.image.ImageLines;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -22,11 +22,8 @@ import picocli.CommandLine.Spec;
             "Combine a differential with the bundle it was made from.",
             "The result is byte for byte the new bundle. It is verified before it is written."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:made",
-            "1:a bug of Arkeeper's",
             "2:the file is not a differential, or the base is the wrong bundle",
             "7:the file cannot be written",
             "11:a checksum or a signature does not match"
@@ -62,7 +59,7 @@ final class BundleApplyCommand implements Callable<Integer> {
             out.printf(
                     "%s, %s, Arkeeper %s; %s%n",
                     output,
-                    ImageLines.mebibytes(Files.size(output)),
+                    DataSize.mebibytes(Files.size(output)),
                     change.version(),
                     verifier.map(known -> "signed with the key in " + known)
                             .orElse("no signature was checked, give --key"));

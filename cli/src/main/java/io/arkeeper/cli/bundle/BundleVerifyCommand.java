@@ -3,7 +3,7 @@ package io.arkeeper.cli.bundle;
 import io.arkeeper.bundle.archive.BundleFile;
 import io.arkeeper.bundle.archive.BundleVerifier;
 import io.arkeeper.bundle.trust.Verifier;
-import io.arkeeper.cli.image.ImageLines;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -21,11 +21,8 @@ import picocli.CommandLine.Spec;
             "Check every byte of a bundle against its lock, and the lock against a signature.",
             "It needs no network."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every checksum matches, and the signature if a key was given",
-            "1:a bug of Arkeeper's",
             "2:the file is not a bundle or has a newer format, or the key or base cannot be used",
             "11:a checksum or a signature does not match"
         })
@@ -54,7 +51,7 @@ final class BundleVerifyCommand implements Callable<Integer> {
             BundleVerifier.Report report = verify(bundle, verifier);
             out.printf(
                     "%s: Arkeeper %s, %d blobs, %s: all match the lock%n",
-                    file, bundle.version(), report.blobs(), ImageLines.mebibytes(report.bytes()));
+                    file, bundle.version(), report.blobs(), DataSize.mebibytes(report.bytes()));
             if (verifier.isPresent()) {
                 out.printf("signed with the key in %s: %s%n", verifier.get(), String.join(", ", report.signed()));
             } else {

@@ -9,6 +9,8 @@ import io.arkeeper.bundle.serve.ServeListener;
 import io.arkeeper.bundle.serve.ServerTls;
 import io.arkeeper.bundle.serve.TokenCheck;
 import io.arkeeper.cli.command.StopSignal;
+import io.arkeeper.core.DataSize;
+import io.arkeeper.core.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -34,11 +36,8 @@ import picocli.CommandLine.Spec;
             "Serve the file as a read-only registry, so that nodes can pull from it where there is no registry.",
             "It prints the settings for the nodes and for Helm, and runs until it is stopped with Ctrl-C."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:ended",
-            "1:a bug of Arkeeper's",
             "2:an option, the file or a certificate cannot be used",
             "7:the address is in use, or a file cannot be read or written",
             "11:a checksum or a signature does not match",
@@ -154,12 +153,7 @@ final class ServeCommand implements Callable<Integer> {
                 synchronized (out) {
                     out.printf(
                             "%s %s %s %d %s%s%n",
-                            peer,
-                            method,
-                            path.replaceAll("\\p{Cntrl}", "?"),
-                            status,
-                            Amount.of(bytes),
-                            whole ? "" : " (cut off)");
+                            peer, method, Printable.of(path), status, new DataSize(bytes), whole ? "" : " (cut off)");
                     out.flush();
                 }
             }

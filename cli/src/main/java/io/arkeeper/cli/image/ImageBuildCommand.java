@@ -7,6 +7,7 @@ import io.arkeeper.bundle.image.ImageBuilder;
 import io.arkeeper.bundle.image.ImageRequest;
 import io.arkeeper.bundle.image.ImageResult;
 import io.arkeeper.bundle.image.ImageResult.PlatformImage;
+import io.arkeeper.core.DataSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -26,11 +27,8 @@ import picocli.CommandLine.Spec;
             "Build the image from Debian packages, this JDK and the member, as an OCI layout in a tar file.",
             "Load it with 'ctr --namespace k8s.io images import FILE', 'docker load --input FILE' or skopeo."
         },
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:built",
-            "1:a bug of Arkeeper's",
             "2:an option or an input cannot be used",
             "7:this machine lacks a program or a file, or the output cannot be written",
             "11:a checksum or a signature does not match",
@@ -83,7 +81,7 @@ final class ImageBuildCommand implements Callable<Integer> {
         for (PlatformImage image : result.images()) {
             out.printf(
                     "%s: %s compressed, Java %s%n",
-                    image.platform(), ImageLines.mebibytes(image.compressedBytes()), image.javaVersion());
+                    image.platform(), DataSize.mebibytes(image.compressedBytes()), image.javaVersion());
         }
         out.printf("in %s%n", result.file());
         out.flush();

@@ -10,8 +10,8 @@ import io.arkeeper.cli.operation.backup.ZnodePath;
 import io.arkeeper.cli.operation.history.History;
 import io.arkeeper.cli.operation.history.PathHistory;
 import io.arkeeper.cli.operation.history.UndoCommand;
-import io.arkeeper.cli.text.Printable;
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.Printable;
 import io.arkeeper.core.history.PastContent;
 import io.arkeeper.core.history.PastDifference;
 import java.io.IOException;
@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
             "",
             TargetOptions.RULE
         },
-        mixinStandardHelpOptions = true,
         exitCodeList = {
             "0:shown",
             "2:there is no backup, it lacks the path or the moment, or options or a kubeconfig cannot be used",

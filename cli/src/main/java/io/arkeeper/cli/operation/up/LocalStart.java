@@ -5,10 +5,10 @@ import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartValues;
-import io.arkeeper.cli.local.AtomicFile;
 import io.arkeeper.cli.local.ClientCredentials;
 import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.InstanceDirectory;
+import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.cli.local.Subnet;
 import io.arkeeper.cli.local.release.ExtraCertificateNames;
@@ -17,6 +17,7 @@ import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.cli.operation.Installation;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.up.Supervisor.Order;
+import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -129,8 +130,9 @@ public record LocalStart(Installation installation, StateHome state, ReleaseName
                     .toList();
             manifest = render(ExtraCertificateNames.add(addresses, values)) + secret;
         }
-        AtomicFile.write(directory.manifest(), manifest); // readable by its owner only: it has keys and passwords
-        AtomicFile.write(directory.values(), values.json());
+        AtomicFile.writePrivate(
+                directory.manifest(), manifest); // readable by its owner only: it has keys and passwords
+        AtomicFile.writePrivate(directory.values(), values.json());
         directory.client().write(read(manifest));
         return subnet;
     }
@@ -179,11 +181,11 @@ public record LocalStart(Installation installation, StateHome state, ReleaseName
                     "this command is from a bundle, which has the member program only in its image, so no member can run here; use ./arkeeper of a checkout, or '%s' on a cluster"
                             .formatted(installation.line("install " + name)));
         }
-        if (!installation.member().isBuilt()) {
+        if (!new MemberDistribution(installation.member()).isBuilt()) {
             throw new CommandFailure(
                     ExitCode.CANNOT_RUN_HERE,
                     "the member is not in %s; build it with 'make build', or start this program with ./arkeeper"
-                            .formatted(installation.member().home()));
+                            .formatted(installation.member()));
         }
     }
 }

@@ -87,7 +87,7 @@ final class MemberTlsIT {
     private static ZooKeeper secure(String servers, ClientFiles files) throws IOException {
         ZKClientConfig config = new ZKClientConfig();
         files.properties().forEach(config::setProperty);
-        return new ZooKeeper(servers, 10_000, event -> {}, config);
+        return new ZooKeeper(servers, 40_000, event -> {}, config); // each server gets a third of it for its handshake
     }
 
     private static void create(ZooKeeper zk, String path) throws KeeperException, InterruptedException {

@@ -108,6 +108,8 @@ final class ArchitectureTest {
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(ZooKeeperFields.class)
+                .and()
+                .doNotHaveSimpleName("DirectWrite") // it reads an option of the JDK
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Field.class, VarHandle.class, MethodHandles.class)

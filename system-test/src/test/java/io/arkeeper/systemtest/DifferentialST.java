@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.IntFunction;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class DifferentialST {
 
-    private static final IntFunction<String> PLAIN_ADDRESSES = ordinal -> "127.0.214." + (ordinal + 1);
+    private static final String PLAIN_SUBNET = "127.0.214.";
     private static final String[] NAMES = {
         "*.zk-zookeeper-headless.test.svc.cluster.local",
         "127.0.211.1",
@@ -129,7 +128,12 @@ final class DifferentialST {
         release = release.with(System.getProperty("differential.values", "{}"));
         Path home = Path.of(System.getProperty("arkeeper.member"));
         try (PlainServers plain = new PlainServers(new PlainServers.Setup(
-                        home, root.resolve("plain"), PLAIN_ADDRESSES, keys, ZOO_CFG, JAVA_OPTIONS));
+                        home,
+                        root.resolve("plain"),
+                        ordinal -> PLAIN_SUBNET + (ordinal + 1),
+                        keys,
+                        ZOO_CFG,
+                        JAVA_OPTIONS));
                 TestEnsemble ensemble = TestEnsemble.started(root, release);
                 Comparison comparison = new Comparison(seed, plain, new MemberServers(ensemble, tls), config)) {
             plain.awaitServing();

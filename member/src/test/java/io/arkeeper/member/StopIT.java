@@ -7,6 +7,7 @@ import io.arkeeper.core.membership.GracePeriod;
 import io.arkeeper.member.testing.Electing;
 import io.arkeeper.member.testing.LogLines;
 import io.arkeeper.member.testing.TestMember;
+import io.arkeeper.member.testing.TestNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ final class StopIT {
 
     @Test
     void aStopEndsEveryLoopBesideTheServer_andMayBeRepeated() throws IOException {
+        TestNames.lead("127.0.77.1");
         Set<Thread> ofOtherTests = Thread.getAllStackTraces().keySet();
         Callable<List<String>> loops = () -> Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> !ofOtherTests.contains(thread))

@@ -107,10 +107,6 @@ public final class BundleFile implements AutoCloseable {
         return layout;
     }
 
-    public Index root() {
-        return root;
-    }
-
     /** Of Arkeeper, e.g. {@code 0.1.0}. */
     public String version() {
         return root.annotations().getOrDefault(VERSION_KEY, "");

@@ -10,7 +10,6 @@ import io.arkeeper.core.json.Tree;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -139,9 +138,5 @@ public record Lock(
                 .put("digest", digest.toString())
                 .put("size", size)
                 .done();
-    }
-
-    Optional<LockedFile> file(String name) {
-        return files.stream().filter(one -> one.name().equals(name)).findFirst();
     }
 }

@@ -51,8 +51,7 @@ public final class DebDirectory {
         Map<String, PackageRecord> found = new HashMap<>();
         for (Path inRelease : inReleases()) {
             String place = inRelease.toString();
-            DebianRelease release = DebianRelease.parse(
-                    place, keyring.verify(place, Files.readAllBytes(inRelease)).text());
+            DebianRelease release = DebianRelease.parse(place, keyring.verify(place, Files.readAllBytes(inRelease)));
             for (Map.Entry<Path, String> index :
                     packagesOf(inRelease, architecture).entrySet()) {
                 for (PackageRecord candidate : read(index.getKey(), index.getValue(), release, names)) {

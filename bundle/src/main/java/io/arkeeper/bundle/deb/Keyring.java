@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.bouncycastle.bcpg.ArmoredInputStream;
 import org.bouncycastle.bcpg.HashAlgorithmTags;
 import org.bouncycastle.openpgp.PGPException;
@@ -53,24 +53,18 @@ public final class Keyring {
         }
     }
 
-    /** The signed text, the key and the time of the signature. */
-    record Signed(String text, String key, Instant at) {}
-
     /**
      * Takes the text out of a clear-signed document, provided one of the keys signed it.
      *
      * @throws BundleFailure if no key of this ring made a valid signature
      */
-    Signed verify(String place, byte[] document) {
+    String verify(String place, byte[] document) {
         try {
             ClearSigned parts = ClearSigned.read(place, document);
             for (PGPSignature signature : parts.signatures()) {
-                Optional<PGPPublicKey> key = key(signature);
-                if (key.isPresent() && isGood(signature, key.get(), parts.canonical())) {
-                    return new Signed(
-                            parts.canonical().replace("\r\n", "\n"),
-                            Long.toHexString(signature.getKeyID()),
-                            signature.getCreationTime().toInstant());
+                PGPPublicKey key = keys.getPublicKey(signature.getKeyID());
+                if (key != null && isGood(signature, key, parts.canonical())) {
+                    return parts.canonical().replace("\r\n", "\n");
                 }
             }
         } catch (IOException | PGPException e) {
@@ -83,10 +77,6 @@ public final class Keyring {
                 BundleFailure.Kind.NOT_VERIFIED,
                 "%s has no valid signature by a key of %s; it was changed, or the keyring belongs to another archive"
                         .formatted(place, file));
-    }
-
-    private Optional<PGPPublicKey> key(PGPSignature signature) throws PGPException {
-        return Optional.ofNullable(keys.getPublicKey(signature.getKeyID()));
     }
 
     private static boolean isGood(PGPSignature signature, PGPPublicKey key, String canonical) throws PGPException {
@@ -124,9 +114,7 @@ public final class Keyring {
                 }
                 List<PGPSignature> signatures = new ArrayList<>();
                 // The armor of the signatures follows in the same stream.
-                for (Object object = new BcPGPObjectFactory(in).nextObject();
-                        object instanceof PGPSignatureList list;
-                        object = null) {
+                if (new BcPGPObjectFactory(in).nextObject() instanceof PGPSignatureList list) {
                     list.forEach(signatures::add);
                 }
                 if (signatures.isEmpty()) {
@@ -137,12 +125,7 @@ public final class Keyring {
         }
 
         private static String canonical(String text) {
-            StringBuilder canonical = new StringBuilder(text.length() + 1024);
-            List<String> lines = text.lines().map(String::stripTrailing).toList();
-            for (int i = 0; i < lines.size(); i++) {
-                canonical.append(i == 0 ? "" : "\r\n").append(lines.get(i));
-            }
-            return canonical.toString();
+            return text.lines().map(String::stripTrailing).collect(Collectors.joining("\r\n"));
         }
     }
 }

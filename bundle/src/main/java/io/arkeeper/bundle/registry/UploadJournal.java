@@ -7,20 +7,6 @@ import java.util.Optional;
 /** Records unfinished uploads, so that a stopped push can continue them. */
 public interface UploadJournal {
 
-    /** Records nothing: every push starts from the beginning. */
-    UploadJournal NONE = new UploadJournal() {
-        @Override
-        public Optional<Entry> find(String host, String repository, Digest digest) {
-            return Optional.empty();
-        }
-
-        @Override
-        public void remember(String host, String repository, Digest digest, Entry entry) {}
-
-        @Override
-        public void forget(String host, String repository, Digest digest) {}
-    };
-
     /**
      * An unfinished upload.
      *

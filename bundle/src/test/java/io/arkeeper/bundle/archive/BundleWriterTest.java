@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.bundle.BundleFailure;
-import io.arkeeper.bundle.image.ImageProgress;
 import io.arkeeper.bundle.image.ImageRequest;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.testing.SampleBundle;
 import io.arkeeper.bundle.testing.SampleImage;
+import io.arkeeper.bundle.testing.SilentProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +103,7 @@ final class BundleWriterTest {
 
         refused(
                 () -> BundleBuilder.build(
-                        request, folder -> folder.equals(temporary) ? 1 << 20 : 1 << 30, ImageProgress.SILENT),
+                        request, folder -> folder.equals(temporary) ? 1 << 20 : 1 << 30, new SilentProgress()),
                 BundleFailure.Kind.STORAGE,
                 "the build needs 256.0 MiB, %s has room for 1.0 MiB".formatted(temporary));
         refused(

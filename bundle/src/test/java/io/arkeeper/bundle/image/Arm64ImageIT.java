@@ -8,6 +8,7 @@ import io.arkeeper.bundle.oci.ImageConfig;
 import io.arkeeper.bundle.oci.ImageManifest;
 import io.arkeeper.bundle.oci.LayoutReader;
 import io.arkeeper.bundle.oci.Platform;
+import io.arkeeper.bundle.testing.SilentProgress;
 import io.arkeeper.bundle.testing.Tool;
 import io.arkeeper.core.io.Directories;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class Arm64ImageIT {
     /** The root file system with the emulator in it, and what the chart mounts. */
     private ImageConfig unpacked() throws IOException {
         ImageRequest request = request();
-        ImageResult built = ImageBuilder.build(request, ImageProgress.SILENT);
+        ImageResult built = ImageBuilder.build(request, new SilentProgress());
         ImageResult.PlatformImage image = built.images().getFirst();
         root = Files.createDirectory(directory.resolve("root"));
         LayerFiles.unpack(image.layers(), request.blobs(), root);

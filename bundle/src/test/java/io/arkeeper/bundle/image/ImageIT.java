@@ -13,6 +13,7 @@ import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.JsonReader;
 import io.arkeeper.bundle.oci.LayoutReader;
 import io.arkeeper.bundle.oci.Platform;
+import io.arkeeper.bundle.testing.SilentProgress;
 import io.arkeeper.bundle.testing.Tool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +53,7 @@ class ImageIT {
 
     @BeforeAll
     void build() throws IOException {
-        image = ImageBuilder.build(request("image.tar", CACHE, true, Optional.empty()), ImageProgress.SILENT);
+        image = ImageBuilder.build(request("image.tar", CACHE, true, Optional.empty()), new SilentProgress());
     }
 
     @AfterAll
@@ -103,9 +104,9 @@ class ImageIT {
         Path two = directory.resolve("two.tar");
 
         ImageResult first =
-                ImageBuilder.build(request("one.tar", CACHE, false, Optional.of(debs)), ImageProgress.SILENT);
+                ImageBuilder.build(request("one.tar", CACHE, false, Optional.of(debs)), new SilentProgress());
         ImageBuilder.build(
-                request("two.tar", directory.resolve("another-cache"), false, Optional.of(debs)), ImageProgress.SILENT);
+                request("two.tar", directory.resolve("another-cache"), false, Optional.of(debs)), new SilentProgress());
 
         assertThat(Digest.of(one)).isEqualTo(Digest.of(two));
         assertThat(first.images().getFirst().layers().subList(0, 3))
@@ -133,7 +134,7 @@ class ImageIT {
                 plain.cache());
 
         PlatformImage built =
-                ImageBuilder.build(onBase, ImageProgress.SILENT).images().getFirst();
+                ImageBuilder.build(onBase, new SilentProgress()).images().getFirst();
 
         assertThat(built.layers().subList(0, 5))
                 .extracting(layer -> layer.descriptor().digest())

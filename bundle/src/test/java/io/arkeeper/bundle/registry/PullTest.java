@@ -12,6 +12,7 @@ import io.arkeeper.bundle.oci.Index;
 import io.arkeeper.bundle.oci.MediaType;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.testing.FakeRegistry;
+import io.arkeeper.bundle.testing.NoJournal;
 import io.arkeeper.bundle.testing.SampleImage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class PullTest {
         image = SampleImage.in(directory.resolve("blobs"), 50_000);
         pulled = new BlobDirectory(directory.resolve("pulled"));
         try (Registry client = client()) {
-            new Push(client, image.blobs(), UploadJournal.NONE, PushListener.NONE, 2, List.of())
+            new Push(client, image.blobs(), new NoJournal(), PushListener.NONE, 2, List.of())
                     .run(List.of(new PushItem(REPOSITORY, "12", image.index())));
         }
     }

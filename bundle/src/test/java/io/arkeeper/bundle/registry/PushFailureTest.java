@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.testing.FakeRegistry;
+import io.arkeeper.bundle.testing.NoJournal;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -129,7 +130,7 @@ final class PushFailureTest extends PushFixture {
         assertThatThrownBy(() -> new Push(
                                 client("127.0.0.1:" + free, Optional.empty()),
                                 image.blobs(),
-                                UploadJournal.NONE,
+                                new NoJournal(),
                                 PushListener.NONE,
                                 2,
                                 List.of())

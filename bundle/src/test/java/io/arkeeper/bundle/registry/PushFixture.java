@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.testing.FakeRegistry;
+import io.arkeeper.bundle.testing.NoJournal;
 import io.arkeeper.bundle.testing.SampleImage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ abstract class PushFixture {
 
     PushReport pushAs(Optional<Credentials> credentials) throws IOException, InterruptedException {
         try (Registry client = client(registry.host(), credentials)) {
-            return new Push(client, image.blobs(), UploadJournal.NONE, PushListener.NONE, 2, List.of())
+            return new Push(client, image.blobs(), new NoJournal(), PushListener.NONE, 2, List.of())
                     .run(List.of(new PushItem(REPOSITORY, TAG, image.index())));
         }
     }
@@ -80,7 +81,7 @@ abstract class PushFixture {
     PushReport push(List<PushItem> items, PushListener listener, List<String> mountFrom)
             throws IOException, InterruptedException {
         try (Registry client = client(registry.host(), Optional.empty())) {
-            return new Push(client, image.blobs(), UploadJournal.NONE, listener, 2, mountFrom).run(items);
+            return new Push(client, image.blobs(), new NoJournal(), listener, 2, mountFrom).run(items);
         }
     }
 

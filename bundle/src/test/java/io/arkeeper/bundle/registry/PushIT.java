@@ -7,6 +7,7 @@ import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.testing.DockerRegistry;
 import io.arkeeper.bundle.testing.FakeRegistry;
+import io.arkeeper.bundle.testing.NoJournal;
 import io.arkeeper.bundle.testing.SampleImage;
 import io.arkeeper.bundle.testing.Tool;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class PushIT {
 
     @Test
     void skopeoAndOrasFindTheIndexByteForByte() throws Exception {
-        push(UploadJournal.NONE, PushListener.NONE);
+        push(new NoJournal(), PushListener.NONE);
 
         String raw = Tool.require("skopeo")
                 .ok(directory, "inspect", "--raw", "--tls-verify=false", "docker://" + reference());
@@ -76,17 +77,17 @@ final class PushIT {
                 return FakeRegistry.answer(exchange, 307, "");
             });
 
-            new Push(client, image.blobs(), UploadJournal.NONE, PushListener.NONE, 2, List.of()).run(items());
+            new Push(client, image.blobs(), new NoJournal(), PushListener.NONE, 2, List.of()).run(items());
         }
 
-        assertThat(push(UploadJournal.NONE, PushListener.NONE).sent()).isZero();
+        assertThat(push(new NoJournal(), PushListener.NONE).sent()).isZero();
     }
 
     @Test
     void aSecondPushSendsNothing() throws Exception {
-        push(UploadJournal.NONE, PushListener.NONE);
+        push(new NoJournal(), PushListener.NONE);
 
-        PushReport second = push(UploadJournal.NONE, PushListener.NONE);
+        PushReport second = push(new NoJournal(), PushListener.NONE);
 
         assertThat(second.sent()).isZero();
         assertThat(second.present()).isGreaterThan(2L * THREE_PIECES);
@@ -94,7 +95,7 @@ final class PushIT {
 
     @Test
     void aPushedImageCanBePulled() throws Exception {
-        push(UploadJournal.NONE, PushListener.NONE);
+        push(new NoJournal(), PushListener.NONE);
         BlobDirectory pulled = new BlobDirectory(directory.resolve("pulled"));
 
         try (Registry client = client()) {
@@ -146,10 +147,10 @@ final class PushIT {
 
     @Test
     void blobsOfAnotherRepositoryAreMounted() throws Exception {
-        push(UploadJournal.NONE, PushListener.NONE);
+        push(new NoJournal(), PushListener.NONE);
         try (Registry client = client()) {
             PushReport report = new Push(
-                            client, image.blobs(), UploadJournal.NONE, PushListener.NONE, 2, List.of(REPOSITORY))
+                            client, image.blobs(), new NoJournal(), PushListener.NONE, 2, List.of(REPOSITORY))
                     .run(List.of(new PushItem("another/zookeeper", TAG, image.index())));
 
             assertThat(report.sent()).isZero();

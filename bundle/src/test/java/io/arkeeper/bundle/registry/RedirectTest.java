@@ -7,6 +7,7 @@ import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Platform;
 import io.arkeeper.bundle.testing.FakeRegistry;
+import io.arkeeper.bundle.testing.NoJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -167,7 +168,7 @@ final class RedirectTest extends PushFixture {
 
     private void pushTo(FakeRegistry to, Optional<Credentials> credentials) throws IOException, InterruptedException {
         try (Registry client = client(to.host(), credentials)) {
-            new Push(client, image.blobs(), UploadJournal.NONE, PushListener.NONE, 2, List.of())
+            new Push(client, image.blobs(), new NoJournal(), PushListener.NONE, 2, List.of())
                     .run(List.of(new PushItem(REPOSITORY, TAG, image.index())));
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.Descriptor;
 import io.arkeeper.bundle.testing.FakeRegistry;
+import io.arkeeper.bundle.testing.NoJournal;
 import io.arkeeper.bundle.testing.SampleImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -202,7 +203,7 @@ final class ResumeTest {
     private PushReport pushElsewhere() throws IOException, InterruptedException {
         try (FakeRegistry other = new FakeRegistry();
                 Registry client = client(other)) {
-            return new Push(client, image.blobs(), UploadJournal.NONE, PushListener.NONE, 1, List.of(), PIECE)
+            return new Push(client, image.blobs(), new NoJournal(), PushListener.NONE, 1, List.of(), PIECE)
                     .run(items());
         }
     }

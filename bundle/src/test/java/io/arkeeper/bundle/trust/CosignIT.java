@@ -16,8 +16,8 @@ import io.arkeeper.bundle.registry.RegistryAddress;
 import io.arkeeper.bundle.registry.RetryPolicy;
 import io.arkeeper.bundle.registry.SystemCertificates;
 import io.arkeeper.bundle.registry.TrustedCertificates;
-import io.arkeeper.bundle.registry.UploadJournal;
 import io.arkeeper.bundle.testing.DockerRegistry;
+import io.arkeeper.bundle.testing.NoJournal;
 import io.arkeeper.bundle.testing.SampleImage;
 import io.arkeeper.bundle.testing.Tool;
 import java.nio.file.Files;
@@ -122,7 +122,7 @@ final class CosignIT {
                 RetryPolicy.DEFAULT,
                 Pause.REAL,
                 InstantSource.system())) {
-            new Push(client, blobs, UploadJournal.NONE, PushListener.NONE, 2, List.of()).run(items);
+            new Push(client, blobs, new NoJournal(), PushListener.NONE, 2, List.of()).run(items);
         }
     }
 }

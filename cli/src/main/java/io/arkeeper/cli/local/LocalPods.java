@@ -72,10 +72,6 @@ public final class LocalPods implements AutoCloseable {
         listeners.add(listener);
     }
 
-    public RenderedRelease release() {
-        return release;
-    }
-
     public InstanceDirectory directory() {
         return directory;
     }

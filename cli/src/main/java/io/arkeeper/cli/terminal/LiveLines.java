@@ -10,7 +10,7 @@ public final class LiveLines {
     private final PrintWriter out;
     private final Stopwatch stopwatch;
     private List<String> shown = List.of();
-    private boolean rewrites;
+    private final boolean rewrites;
     private int linesToReplace;
 
     public LiveLines(PrintWriter out, boolean isTerminal, Stopwatch stopwatch) {
@@ -39,10 +39,5 @@ public final class LiveLines {
         (rewrites ? lines : changed).forEach(line -> out.printf("%7s  %s%n", stopwatch, line));
         linesToReplace = lines.size();
         out.flush();
-    }
-
-    /** Keeps the printed lines. Later changes are printed below. */
-    public void settle() {
-        rewrites = false;
     }
 }

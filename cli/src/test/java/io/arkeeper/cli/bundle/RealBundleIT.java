@@ -10,9 +10,9 @@ import io.arkeeper.bundle.archive.BundleRequest;
 import io.arkeeper.bundle.archive.BundleSummary;
 import io.arkeeper.bundle.archive.BundleWriter;
 import io.arkeeper.bundle.archive.PartKind;
-import io.arkeeper.bundle.image.ImageProgress;
 import io.arkeeper.bundle.image.ImageRequest;
 import io.arkeeper.bundle.sbom.Component;
+import io.arkeeper.bundle.testing.SilentProgress;
 import io.arkeeper.cli.helm.ChartRenderer;
 import io.arkeeper.cli.helm.ChartValues;
 import java.io.IOException;
@@ -224,7 +224,7 @@ class RealBundleIT {
                 Path.of(".."));
         new BundleWriter(BundleWriter.Space.OF_THE_FILE_SYSTEM)
                 .create(
-                        BundleBuilder.build(request, BundleWriter.Space.OF_THE_FILE_SYSTEM, ImageProgress.SILENT),
+                        BundleBuilder.build(request, BundleWriter.Space.OF_THE_FILE_SYSTEM, new SilentProgress()),
                         Optional.empty(),
                         Optional.empty(),
                         output);

@@ -154,8 +154,7 @@ public final class Snapshots {
     }
 
     public static ClaimView claim(int ordinal, String phase, String size) {
-        return new ClaimView(
-                "datadir-" + pod(ordinal), phase, Optional.of("standard"), Quantity.of(size), STARTED, false);
+        return new ClaimView("datadir-" + pod(ordinal), phase, Optional.of("standard"), Quantity.of(size), false);
     }
 
     public static HelmRelease release(String status, int revision, String description) {
@@ -236,7 +235,7 @@ public final class Snapshots {
 
     public Snapshots event(String kind, String object, String reason, String message) {
         String uid = kind.equals("Pod") ? "uid-" + object.substring(object.lastIndexOf('-') + 1) : "";
-        return event(new EventView(kind, object, uid, reason, message, true, NOW));
+        return event(new EventView(kind, object, uid, reason, message, NOW));
     }
 
     public Snapshots event(EventView event) {

@@ -5,7 +5,6 @@ import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.Coverage;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.OldEnsembleReport;
-import io.arkeeper.core.report.OldState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +49,6 @@ public record AdoptionState(List<String> pods, Map<String, MemberReport> reports
     /** The view of the member that knows most. */
     public OldEnsembleReport old() {
         return views().max(Comparator.comparing(OldEnsembleReport::coverage)).orElse(OldEnsembleReport.UNSEEN);
-    }
-
-    public Map<Long, OldState> oldServers() {
-        return old().servers();
     }
 
     /** Whether the pod serves clients behind the old leader and keeps up with it. */

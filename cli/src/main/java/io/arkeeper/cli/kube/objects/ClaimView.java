@@ -1,7 +1,6 @@
 package io.arkeeper.cli.kube.objects;
 
 import io.arkeeper.core.json.Tree;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,12 +13,7 @@ import java.util.regex.Pattern;
  * @param requested the requested size
  */
 public record ClaimView(
-        String name,
-        String phase,
-        Optional<String> storageClass,
-        Quantity requested,
-        Instant createdAt,
-        boolean deleting) {
+        String name, String phase, Optional<String> storageClass, Quantity requested, boolean deleting) {
 
     private static final Pattern ORDINAL = Pattern.compile(".*-([0-9]{1,9})");
 
@@ -32,7 +26,6 @@ public record ClaimView(
                 spec.text("storageClassName"),
                 Quantity.of(
                         spec.tree("resources").tree("requests").text("storage").orElse("0")),
-                PodView.instant(metadata, "creationTimestamp").orElse(Instant.EPOCH),
                 metadata.has("deletionTimestamp"));
     }
 

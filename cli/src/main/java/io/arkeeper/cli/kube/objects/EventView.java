@@ -2,7 +2,6 @@ package io.arkeeper.cli.kube.objects;
 
 import io.arkeeper.core.json.Tree;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * An event.
@@ -11,8 +10,7 @@ import java.util.Optional;
  * @param object that object's name
  * @param uid that object's; pods of a StatefulSet follow each other under one name
  */
-public record EventView(
-        String kind, String object, String uid, String reason, String message, boolean isWarning, Instant at) {
+public record EventView(String kind, String object, String uid, String reason, String message, Instant at) {
 
     public static EventView of(Tree event) {
         Tree about = event.tree("involvedObject");
@@ -22,7 +20,6 @@ public record EventView(
                 about.text("uid").orElse(""),
                 event.text("reason").orElse(""),
                 event.text("message").orElse(""),
-                event.text("type").equals(Optional.of("Warning")),
                 PodView.instant(event, "lastTimestamp")
                         .or(() -> PodView.instant(event.tree("series"), "lastObservedTime"))
                         .or(() -> PodView.instant(event, "eventTime"))

@@ -7,8 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -45,12 +43,6 @@ public record RenderedManifest(Map<String, Tree> objects) {
             }
         });
         return found;
-    }
-
-    public Set<String> kinds() {
-        Set<String> kinds = new TreeSet<>();
-        objects.keySet().forEach(id -> kinds.add(id.substring(0, id.indexOf('/'))));
-        return kinds;
     }
 
     /** Whether it describes the same objects, in any order. Renewed certificates count as the same. */

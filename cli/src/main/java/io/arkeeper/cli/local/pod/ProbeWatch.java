@@ -28,10 +28,6 @@ final class ProbeWatch {
         this.dueAt = containerStartedAt + spec.initialDelay().toNanos();
     }
 
-    ProbeSpec spec() {
-        return spec;
-    }
-
     /** When the next attempt is due; never while one is running. */
     long dueAt() {
         return underWay ? Long.MAX_VALUE : dueAt;

@@ -42,8 +42,8 @@ final class ClaimsCheckTest {
 
     private static List<ClaimView> claims(String size, int... ordinals) {
         Stream<ClaimView> own = IntStream.of(ordinals).mapToObj(i -> Snapshots.claim(i, "Bound", size));
-        ClaimView ofAnother = new ClaimView(
-                "datadir-other-zookeeper-0", "Bound", Optional.empty(), Quantity.of("1Gi"), Snapshots.NOW, false);
+        ClaimView ofAnother =
+                new ClaimView("datadir-other-zookeeper-0", "Bound", Optional.empty(), Quantity.of("1Gi"), false);
         return Stream.concat(own, Stream.of(ofAnother)).toList();
     }
 }

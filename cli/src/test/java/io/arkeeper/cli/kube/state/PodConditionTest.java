@@ -102,7 +102,7 @@ final class PodConditionTest {
         Snapshots snapshots = Snapshots.of(3)
                 .pod(0, pod -> Snapshots.waiting(pod, "ContainerCreating", ""))
                 .event(new EventView(
-                        "Pod", pod(0), "another-uid", "FailedMount", "configmap \"x\" not found", true, Instant.EPOCH));
+                        "Pod", pod(0), "another-uid", "FailedMount", "configmap \"x\" not found", Instant.EPOCH));
 
         assertThat(sentence(snapshots)).isEqualTo("starting on node1");
     }

@@ -36,6 +36,50 @@ public final class BundleFailure extends RuntimeException {
         this.kind = kind;
     }
 
+    public static BundleFailure badInput(String sentence) {
+        return new BundleFailure(Kind.BAD_INPUT, sentence);
+    }
+
+    public static BundleFailure badInput(String sentence, Throwable cause) {
+        return new BundleFailure(Kind.BAD_INPUT, sentence, cause);
+    }
+
+    public static BundleFailure notVerified(String sentence) {
+        return new BundleFailure(Kind.NOT_VERIFIED, sentence);
+    }
+
+    public static BundleFailure notVerified(String sentence, Throwable cause) {
+        return new BundleFailure(Kind.NOT_VERIFIED, sentence, cause);
+    }
+
+    public static BundleFailure environment(String sentence) {
+        return new BundleFailure(Kind.ENVIRONMENT, sentence);
+    }
+
+    public static BundleFailure environment(String sentence, Throwable cause) {
+        return new BundleFailure(Kind.ENVIRONMENT, sentence, cause);
+    }
+
+    public static BundleFailure storage(String sentence) {
+        return new BundleFailure(Kind.STORAGE, sentence);
+    }
+
+    public static BundleFailure storage(String sentence, Throwable cause) {
+        return new BundleFailure(Kind.STORAGE, sentence, cause);
+    }
+
+    public static BundleFailure denied(String sentence) {
+        return new BundleFailure(Kind.DENIED, sentence);
+    }
+
+    public static BundleFailure registry(String sentence) {
+        return new BundleFailure(Kind.REGISTRY, sentence);
+    }
+
+    public static BundleFailure registry(String sentence, Throwable cause) {
+        return new BundleFailure(Kind.REGISTRY, sentence, cause);
+    }
+
     public Kind kind() {
         return kind;
     }

@@ -84,8 +84,7 @@ public final class TextFile {
 
     private static BundleFailure otherCharset(String name, String before) {
         long line = before.chars().filter(character -> character == '\n').count() + 1;
-        return new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        return BundleFailure.badInput(
                 ("%s is not UTF-8 text: line %d has a character of another character set, such as GBK or Windows-1252;"
                                 + " save the file as UTF-8")
                         .formatted(name, line));

@@ -32,14 +32,15 @@ public final class AdvisoryFiles {
         } else if (Files.isRegularFile(advisories)) {
             file(scan, advisories);
         } else {
-            throw bad("%s does not exist; give a directory or a ZIP of advisories in the OSV format"
+            throw BundleFailure.badInput("%s does not exist; give a directory or a ZIP of advisories in the OSV format"
                     .formatted(advisories));
         }
         BundleScan.Report report = scan.report();
         if (report.advisories() == 0) {
-            throw bad("%s has no advisory, expected JSON files in the OSV format or a ZIP of them; download them"
-                            .formatted(advisories)
-                    + " on a machine with internet access and copy them here");
+            throw BundleFailure.badInput(
+                    "%s has no advisory, expected JSON files in the OSV format or a ZIP of them; download them"
+                                    .formatted(advisories)
+                            + " on a machine with internet access and copy them here");
         }
         return report;
     }
@@ -63,19 +64,17 @@ public final class AdvisoryFiles {
                 }
             }
         } catch (ZipException e) {
-            throw bad("%s cannot be read as a ZIP (%s); copy it again".formatted(file, e.getMessage()));
+            throw BundleFailure.badInput(
+                    "%s cannot be read as a ZIP (%s); copy it again".formatted(file, e.getMessage()));
         }
     }
 
     private static Advisory read(String place, InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(LARGEST + 1);
         if (bytes.length > LARGEST) {
-            throw bad("%s has more than %d MiB, expected one advisory; remove it".formatted(place, LARGEST >> 20));
+            throw BundleFailure.badInput(
+                    "%s has more than %d MiB, expected one advisory; remove it".formatted(place, LARGEST >> 20));
         }
         return Advisory.read(place, bytes);
-    }
-
-    private static BundleFailure bad(String sentence) {
-        return new BundleFailure(BundleFailure.Kind.BAD_INPUT, sentence);
     }
 }

@@ -61,8 +61,7 @@ final class BundleAssembler {
     private void requireTheChartsImage(ChartPackage chart) {
         ImageName wanted = ImageName.parse(chart.defaultImage());
         if (!wanted.equals(content.name())) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "the chart in %s uses the image %s, but the built image is %s; set the same version in both"
                             .formatted(
                                     content.chart(),

@@ -72,8 +72,7 @@ public final class BundleFile implements AutoCloseable {
     private static void requireFormat(Path file, Index root) {
         String format = root.annotations().getOrDefault(FORMAT_KEY, "");
         if (format.isEmpty()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is an OCI layout but not a bundle; make one with 'bundle create'".formatted(file));
         }
         if (!format.equals(Integer.toString(FORMAT))) {
@@ -82,8 +81,7 @@ public final class BundleFile implements AutoCloseable {
     }
 
     static BundleFailure newer(String place) {
-        return new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        return BundleFailure.badInput(
                 "%s was made by a newer Arkeeper, this one reads format %d; use the command in the file: tar -xf FILE get-cli.sh && sh get-cli.sh FILE"
                         .formatted(place, FORMAT));
     }
@@ -91,8 +89,7 @@ public final class BundleFile implements AutoCloseable {
     private Part only(PartKind kind) {
         List<Part> found = parts.stream().filter(part -> part.kind() == kind).toList();
         if (found.size() != 1) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s has %d parts '%s', expected one; the file is damaged".formatted(file(), found.size(), kind));
         }
         return found.getFirst();
@@ -165,10 +162,8 @@ public final class BundleFile implements AutoCloseable {
         ImageManifest manifest =
                 ImageManifest.read(file() + ": the manifest of " + kind, layout.read(part.descriptor()));
         if (manifest.layers().size() != 1) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s: part '%s' has %d layers, expected one; the file is damaged"
-                            .formatted(file(), kind, manifest.layers().size()));
+            throw BundleFailure.badInput("%s: part '%s' has %d layers, expected one; the file is damaged"
+                    .formatted(file(), kind, manifest.layers().size()));
         }
         return manifest.layers().getFirst();
     }

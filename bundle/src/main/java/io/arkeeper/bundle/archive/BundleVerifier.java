@@ -85,21 +85,18 @@ public final class BundleVerifier {
         Optional<Digest> since = bundle.since();
         if (since.isEmpty()) {
             if (base.isPresent()) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT, "%s is a complete bundle; leave out --base".formatted(file));
+                throw BundleFailure.badInput("%s is a complete bundle; leave out --base".formatted(file));
             }
             return;
         }
         if (base.isEmpty()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is a differential against the bundle with the lock %s; give that bundle with --base"
                             .formatted(file, since.get()));
         }
         Digest found = base.get().part(PartKind.LOCK).digest();
         if (!found.equals(since.get())) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s (version %s) has the lock %s, but %s is a differential against %s; give the bundle it was made from"
                             .formatted(base.get().file(), base.get().version(), found, file, since.get()));
         }
@@ -189,8 +186,7 @@ public final class BundleVerifier {
             return signed;
         }
         if (bundle.signatures().isEmpty()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
+            throw BundleFailure.notVerified(
                     "%s is not signed; sign it with 'bundle sign --key KEY' where it was made".formatted(file));
         }
         for (Signable signable : signables) {
@@ -199,8 +195,7 @@ public final class BundleVerifier {
                 holds |= CosignSignature.holds(key.get(), blobs, signature.descriptor(), signable.digest());
             }
             if (!holds) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
+                throw BundleFailure.notVerified(
                         "%s: %s has no signature of the key in %s; it was signed with another key or was changed"
                                 .formatted(file, signable.label(), key.get()));
             }
@@ -280,8 +275,7 @@ public final class BundleVerifier {
     }
 
     private BundleFailure notVerified(String what) {
-        return new BundleFailure(
-                BundleFailure.Kind.NOT_VERIFIED,
+        return BundleFailure.notVerified(
                 "%s: %s; the file is damaged or was changed: copy it again".formatted(file, what));
     }
 }

@@ -44,14 +44,10 @@ public final class BundleWriter {
     public static void requireWritable(Path output) {
         Path folder = folder(output);
         if (Files.isDirectory(output) || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.STORAGE,
-                    "%s cannot be written: %s; name another file with -o"
-                            .formatted(
-                                    output,
-                                    Files.isDirectory(output)
-                                            ? "it is a folder"
-                                            : "its folder is missing or read-only"));
+            throw BundleFailure.storage("%s cannot be written: %s; name another file with -o"
+                    .formatted(
+                            output,
+                            Files.isDirectory(output) ? "it is a folder" : "its folder is missing or read-only"));
         }
     }
 
@@ -93,8 +89,7 @@ public final class BundleWriter {
             throws IOException {
         requireWritable(output);
         if (differential.since().isEmpty()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is a complete bundle, expected a differential; use it as it is".formatted(differential.file()));
         }
         new BundleVerifier(differential, Optional.of(base), key).verify();
@@ -158,10 +153,8 @@ public final class BundleWriter {
             String why = e instanceof FileSystemException file && file.getReason() != null
                     ? file.getReason()
                     : e.getMessage();
-            throw new BundleFailure(
-                    BundleFailure.Kind.STORAGE,
-                    "%s could not be written: %s; the partial file was deleted".formatted(output, why),
-                    e);
+            throw BundleFailure.storage(
+                    "%s could not be written: %s; the partial file was deleted".formatted(output, why), e);
         }
     }
 
@@ -184,10 +177,8 @@ public final class BundleWriter {
     public static void requireRoom(Space space, String what, Path folder, long needed) throws IOException {
         long usable = space.usable(folder);
         if (usable < needed) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.STORAGE,
-                    "%s needs %s, %s has room for %s; free some space or choose another directory"
-                            .formatted(what, DataSize.mebibytes(needed), folder, DataSize.mebibytes(usable)));
+            throw BundleFailure.storage("%s needs %s, %s has room for %s; free some space or choose another directory"
+                    .formatted(what, DataSize.mebibytes(needed), folder, DataSize.mebibytes(usable)));
         }
     }
 }

@@ -47,8 +47,7 @@ final class ChartPackage {
 
     static ChartPackage read(Path directory) throws IOException {
         if (!Files.isRegularFile(directory.resolve(METADATA))) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT, "%s is not a chart: it has no Chart.yaml".formatted(directory));
+            throw BundleFailure.badInput("%s is not a chart: it has no Chart.yaml".formatted(directory));
         }
         List<PathMatcher> ignored = ignored(directory.resolve(IGNORE));
         SortedMap<String, byte[]> files = new TreeMap<>();
@@ -77,7 +76,7 @@ final class ChartPackage {
                 files.put(entry.getName().substring(entry.getName().indexOf('/') + 1), tar.readAllBytes());
             }
         } catch (IOException e) {
-            throw new BundleFailure(BundleFailure.Kind.BAD_INPUT, "the chart cannot be unpacked: " + e.getMessage(), e);
+            throw BundleFailure.badInput("the chart cannot be unpacked: " + e.getMessage(), e);
         }
         return new ChartPackage(files, yaml(METADATA, files.getOrDefault(METADATA, new byte[0])));
     }
@@ -98,8 +97,7 @@ final class ChartPackage {
         for (String line : lines) {
             String pattern = line.strip().replaceFirst("/$", "");
             if (pattern.startsWith("!") || pattern.contains("/")) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
+                throw BundleFailure.badInput(
                         "%s has the pattern '%s', expected names and globs of names only".formatted(file, line));
             }
             if (!pattern.isEmpty() && !pattern.startsWith("#")) {
@@ -126,9 +124,9 @@ final class ChartPackage {
                 return map;
             }
         } catch (YamlEngineException e) {
-            throw new BundleFailure(BundleFailure.Kind.BAD_INPUT, "%s is not YAML".formatted(place), e);
+            throw BundleFailure.badInput("%s is not YAML".formatted(place), e);
         }
-        throw new BundleFailure(BundleFailure.Kind.BAD_INPUT, "%s is not a YAML mapping".formatted(place));
+        throw BundleFailure.badInput("%s is not a YAML mapping".formatted(place));
     }
 
     SortedMap<String, byte[]> files() {
@@ -152,15 +150,14 @@ final class ChartPackage {
             Object tag = image.get("tag");
             return prefix + repository + ":" + (tag == null || tag.equals("") ? text("appVersion") : tag);
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT, "the chart's values.yaml has no image.repository, expected its default");
+        throw BundleFailure.badInput("the chart's values.yaml has no image.repository, expected its default");
     }
 
     private String text(String key) {
         if (metadata.get(key) instanceof String text) {
             return text;
         }
-        throw new BundleFailure(BundleFailure.Kind.BAD_INPUT, "Chart.yaml has no '%s', expected text".formatted(key));
+        throw BundleFailure.badInput("Chart.yaml has no '%s', expected text".formatted(key));
     }
 
     /** Chart.yaml as JSON, the configuration of Helm's artifact. */

@@ -107,8 +107,7 @@ final class Inventory {
         try {
             return blobs.read(descriptor);
         } catch (BundleFailure e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
+            throw BundleFailure.notVerified(
                     "%s: %s does not match its digest; the file is damaged or was changed: copy it again"
                             .formatted(file, item),
                     e);
@@ -116,8 +115,7 @@ final class Inventory {
     }
 
     BundleFailure missing(Item item) {
-        return new BundleFailure(
-                BundleFailure.Kind.NOT_VERIFIED,
+        return BundleFailure.notVerified(
                 "%s: %s is missing; the file is damaged or was changed: copy it again".formatted(file, item));
     }
 

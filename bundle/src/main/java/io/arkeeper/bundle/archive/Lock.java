@@ -86,8 +86,7 @@ public record Lock(
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s: created is '%s', expected a time such as 2026-11-23T00:00:00Z; the file is damaged"
                             .formatted(place, text),
                     e);

@@ -34,8 +34,7 @@ public record Part(
         PartKind kind = PartKind.parse(place, annotations.getOrDefault(PART, ""));
         Optional<Digest> signs = Optional.ofNullable(annotations.get(SIGNS)).map(Digest::parse);
         if (kind == PartKind.SIGNATURE && signs.isEmpty()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s has a signature that does not name the signed part; the file is damaged".formatted(place));
         }
         // Containerd takes the usual annotation for an image name, so only the image has it.

@@ -44,14 +44,10 @@ public enum PartKind {
         return Arrays.stream(values())
                 .filter(kind -> kind.toString().equals(text))
                 .findFirst()
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
-                        "%s has a part '%s', expected one of %s; the file is damaged"
-                                .formatted(
-                                        place,
-                                        text,
-                                        Arrays.stream(values())
-                                                .map(PartKind::toString)
-                                                .collect(Collectors.joining(", ")))));
+                .orElseThrow(() -> BundleFailure.badInput("%s has a part '%s', expected one of %s; the file is damaged"
+                        .formatted(
+                                place,
+                                text,
+                                Arrays.stream(values()).map(PartKind::toString).collect(Collectors.joining(", ")))));
     }
 }

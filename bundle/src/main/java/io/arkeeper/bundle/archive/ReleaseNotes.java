@@ -16,8 +16,7 @@ final class ReleaseNotes {
     /** The section whose heading has the version, e.g. {@code ## 0.1.0} or {@code ## Unreleased (0.1.0)}. */
     static String read(Path changelog, String version) throws IOException {
         if (!Files.isRegularFile(changelog)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is missing, expected the changelog with a section for %s".formatted(changelog, version));
         }
         List<String> lines = Files.readAllLines(changelog);
@@ -33,8 +32,7 @@ final class ReleaseNotes {
                                 String.join("\n", lines.subList(first + 1, end)).strip());
             }
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        throw BundleFailure.badInput(
                 "%s has no section for version %s, expected a line '## %s'".formatted(changelog, version, version));
     }
 

@@ -128,8 +128,7 @@ public final class AptSource {
     private String machinesMirror() throws IOException {
         return find("/debian/?$")
                 .orElseThrow(
-                        () -> new BundleFailure(
-                                BundleFailure.Kind.ENVIRONMENT,
+                        () -> BundleFailure.environment(
                                 "apt's sources on this machine have no Debian mirror; give one with --debian-mirror, or packages with --debs"));
     }
 
@@ -173,11 +172,8 @@ public final class AptSource {
             String text = Files.readString(output, UTF_8);
             if (!finished || process.exitValue() != 0) {
                 process.destroyForcibly();
-                throw new BundleFailure(
-                        BundleFailure.Kind.ENVIRONMENT,
-                        "apt could not fetch packages of %s for %s: %s"
-                                .formatted(
-                                        suite, architecture, finished ? lastError(text) : "it did not finish in time"));
+                throw BundleFailure.environment("apt could not fetch packages of %s for %s: %s"
+                        .formatted(suite, architecture, finished ? lastError(text) : "it did not finish in time"));
             }
             return text;
         } catch (InterruptedException e) {
@@ -198,8 +194,7 @@ public final class AptSource {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
+            throw BundleFailure.environment(
                     "apt-get cannot be run on this machine (%s); give a directory with packages by --debs"
                             .formatted(e.getMessage()),
                     e);

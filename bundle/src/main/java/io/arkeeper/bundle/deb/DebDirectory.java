@@ -64,8 +64,7 @@ public final class DebDirectory {
         for (String name : names) {
             PackageRecord record = found.get(name);
             if (record == null) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
+                throw BundleFailure.badInput(
                         "no index in %s has the package %s for %s; it needs apt's InRelease and Packages files"
                                 .formatted(directory, name, architecture));
             }
@@ -91,19 +90,16 @@ public final class DebDirectory {
     public VerifiedDeb require(PackageRecord record) throws IOException {
         Path file = fileOf(record);
         if (!Files.isRegularFile(file)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s is missing; the signed index asks for %s %s, sha256 %s"
-                            .formatted(
-                                    file,
-                                    record.name(),
-                                    record.version(),
-                                    record.digest().hex()));
+            throw BundleFailure.badInput("%s is missing; the signed index asks for %s %s, sha256 %s"
+                    .formatted(
+                            file,
+                            record.name(),
+                            record.version(),
+                            record.digest().hex()));
         }
         Digest digest = Digest.of(file);
         if (!digest.equals(record.digest())) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
+            throw BundleFailure.notVerified(
                     "%s has the digest %s, expected %s from the signed index of %s; delete it and fetch it again"
                             .formatted(file, digest, record.digest(), record.suite()));
         }
@@ -123,8 +119,7 @@ public final class DebDirectory {
                 .filter(file -> file.getFileName().toString().endsWith(IN_RELEASE))
                 .toList();
         if (files.isEmpty()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s has no signed index (a file ending in InRelease), so its packages cannot be verified; copy it from apt's lists directory"
                             .formatted(directory));
         }
@@ -163,9 +158,8 @@ public final class DebDirectory {
     private static List<PackageRecord> read(Path file, String path, DebianRelease release, Collection<String> names)
             throws IOException {
         Digest expected = release.digestOf(path)
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
-                        "%s is not in the signed index of %s, so it cannot be verified"
+                .orElseThrow(
+                        () -> BundleFailure.notVerified("%s is not in the signed index of %s, so it cannot be verified"
                                 .formatted(file, release.suite())));
         List<PackageRecord> records = new ArrayList<>();
         MessageDigest sha256 = Sha256.create();
@@ -191,8 +185,7 @@ public final class DebDirectory {
         }
         Digest found = Digest.finished(sha256);
         if (!found.equals(expected)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
+            throw BundleFailure.notVerified(
                     "%s has the digest %s, expected %s from the signed index of %s; fetch both again"
                             .formatted(file, found, expected, release.suite()));
         }

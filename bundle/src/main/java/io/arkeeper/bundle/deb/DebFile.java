@@ -63,8 +63,7 @@ public final class DebFile {
                 }
             }
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT, "%s has no %s; it is not a Debian package".formatted(file, member));
+        throw BundleFailure.badInput("%s has no %s; it is not a Debian package".formatted(file, member));
     }
 
     private InputStream decompressed(String name, InputStream in) throws IOException {
@@ -73,8 +72,7 @@ public final class DebFile {
             case ".gz" -> new GzipCompressorInputStream(in);
             case "" -> in;
             default ->
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
+                throw BundleFailure.badInput(
                         "%s holds %s, expected .tar.xz or .tar.gz; use the packages of Debian".formatted(file, name));
         };
     }

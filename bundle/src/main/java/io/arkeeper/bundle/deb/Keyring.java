@@ -45,8 +45,7 @@ public final class Keyring {
         try (InputStream in = PGPUtil.getDecoderStream(new BufferedInputStream(Files.newInputStream(file)))) {
             return new Keyring(file, new PGPPublicKeyRingCollection(in, new BcKeyFingerprintCalculator()));
         } catch (IOException | PGPException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "the keyring %s cannot be read (%s); install debian-archive-keyring or name one"
                             .formatted(file, e.getMessage()),
                     e);
@@ -68,13 +67,10 @@ public final class Keyring {
                 }
             }
         } catch (IOException | PGPException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
-                    "%s is not a signed index (%s); fetch it again".formatted(place, e.getMessage()),
-                    e);
+            throw BundleFailure.notVerified(
+                    "%s is not a signed index (%s); fetch it again".formatted(place, e.getMessage()), e);
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.NOT_VERIFIED,
+        throw BundleFailure.notVerified(
                 "%s has no valid signature by a key of %s; it was changed, or the keyring belongs to another archive"
                         .formatted(place, file));
     }

@@ -36,8 +36,7 @@ public record Stanza(Map<String, String> fields) {
 
     public String get(String name, String place) {
         return find(name)
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
+                .orElseThrow(() -> BundleFailure.badInput(
                         "%s has no field %s, expected a Debian control file or index".formatted(place, name)));
     }
 }

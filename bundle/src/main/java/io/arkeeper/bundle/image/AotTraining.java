@@ -90,10 +90,8 @@ public final class AotTraining {
             members.forEach(TrainingMember::kill);
         }
         if (!Files.isRegularFile(aot)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
-                    "the JVM wrote no AOT cache: %s; build with --no-aot"
-                            .formatted(members.get(RECORDED - 1).lastLine()));
+            throw BundleFailure.environment("the JVM wrote no AOT cache: %s; build with --no-aot"
+                    .formatted(members.get(RECORDED - 1).lastLine()));
         }
     }
 
@@ -239,8 +237,7 @@ public final class AotTraining {
         }
 
         private BundleFailure failure(String what) {
-            return new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
+            return BundleFailure.environment(
                     "training the AOT cache: the member on %s never %s (%s); build with --no-aot"
                             .formatted(address, what, lastLine()));
         }

@@ -30,13 +30,11 @@ final class BaseImage {
     List<Layer> layers(BlobDirectory blobs) throws IOException {
         try (LayoutReader layout = LayoutReader.open(file)) {
             ImageManifest manifest = manifest(layout, layout.root())
-                    .orElseThrow(() -> new BundleFailure(
-                            BundleFailure.Kind.BAD_INPUT,
+                    .orElseThrow(() -> BundleFailure.badInput(
                             "%s has no image for %s; give a base for that platform".formatted(file, platform)));
             ImageConfig config = config(layout, manifest);
             if (config.diffIds().size() != manifest.layers().size()) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
+                throw BundleFailure.badInput(
                         "%s: its configuration lists %d layers, its manifest %d; the file is damaged"
                                 .formatted(
                                         file,
@@ -60,10 +58,8 @@ final class BaseImage {
         try (InputStream in = layout.open(descriptor.digest())) {
             Descriptor copied = blobs.put(descriptor.mediaType(), in::transferTo);
             if (!copied.digest().equals(descriptor.digest()) || copied.size() != descriptor.size()) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
-                        "%s: layer %s has the digest %s; the file is damaged or was changed"
-                                .formatted(file, descriptor.digest(), copied.digest()));
+                throw BundleFailure.notVerified("%s: layer %s has the digest %s; the file is damaged or was changed"
+                        .formatted(file, descriptor.digest(), copied.digest()));
             }
         }
     }

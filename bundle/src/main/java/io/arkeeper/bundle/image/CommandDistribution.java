@@ -111,8 +111,7 @@ public final class CommandDistribution {
 
     private Layer layer() throws IOException {
         if (!Files.isDirectory(request.lib()) || !Files.isRegularFile(request.helmLibrary())) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
+            throw BundleFailure.environment(
                     "%s has no built command with Helm's library; build it with 'make build', or start this program with ./arkeeper"
                             .formatted(request.lib()));
         }
@@ -187,8 +186,7 @@ public final class CommandDistribution {
         for (String name : CACHES) {
             Path cache = stage.resolve(name);
             if (!Files.isRegularFile(cache)) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.ENVIRONMENT,
+                throw BundleFailure.environment(
                         "the JVM wrote no AOT cache '%s' for the command; build with --no-aot".formatted(name));
             }
             caches.put(name, cache);

@@ -175,8 +175,7 @@ final class DebianBase {
         if (entry.isSymbolicLink()) {
             tree.link(path, entry.getLinkName());
         } else if (entry.isLink()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is a hard link, which this image builder does not support".formatted(path));
         } else if (entry.isFile()) {
             Content content = Content.of(in.readAllBytes());

@@ -174,8 +174,6 @@ final class GlibcSymbols {
     }
 
     private BundleFailure unusable(String why) {
-        return new BundleFailure(
-                BundleFailure.Kind.ENVIRONMENT,
-                "%s cannot be a part of the command: %s".formatted(file.getFileName(), why));
+        return BundleFailure.environment("%s cannot be a part of the command: %s".formatted(file.getFileName(), why));
     }
 }

@@ -73,8 +73,7 @@ public final class ImageBuilder {
         try {
             new LayoutWriter(builder.blobs, builder.created).write(request.output(), root, Optional.of(dockers));
         } catch (IOException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.STORAGE,
+            throw BundleFailure.storage(
                     "%s could not be written: %s; the partial file was deleted"
                             .formatted(request.output(), e.getMessage()),
                     e);
@@ -208,8 +207,7 @@ public final class ImageBuilder {
     private static void requireParent(Path output) {
         Path parent = output.toAbsolutePath().getParent();
         if (parent == null || !java.nio.file.Files.isWritable(parent)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.STORAGE,
+            throw BundleFailure.storage(
                     "%s cannot be written: its folder is missing or read-only; name another file with -o"
                             .formatted(output));
         }

@@ -32,8 +32,7 @@ final class Jlink {
         }
         String version = release.getProperty("JAVA_VERSION", "").replace("\"", "");
         if (!version.equals(Integer.toString(FEATURE)) && !version.startsWith(FEATURE + ".")) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
+            throw BundleFailure.environment(
                     "the JDK in %s is version '%s', expected %d; name one with --jdk".formatted(jdk, version, FEATURE));
         }
         return release.getProperty("IMPLEMENTOR_VERSION", release.getProperty("JAVA_RUNTIME_VERSION", version))
@@ -71,10 +70,8 @@ final class Jlink {
     private Path require(String part) {
         Path file = jdk.resolve(part);
         if (!Files.isRegularFile(file)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
-                    "%s is missing, expected a JDK %d with jlink in %s; name one with --jdk"
-                            .formatted(file, FEATURE, jdk));
+            throw BundleFailure.environment("%s is missing, expected a JDK %d with jlink in %s; name one with --jdk"
+                    .formatted(file, FEATURE, jdk));
         }
         return file;
     }

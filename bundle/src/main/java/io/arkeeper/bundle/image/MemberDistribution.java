@@ -40,8 +40,7 @@ record MemberDistribution(
         Path lib = directory.resolve("lib");
         Path arguments = directory.resolve("member.args");
         if (!Files.isDirectory(lib) || !Files.isRegularFile(arguments)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is not a distribution of the member, expected lib/ and member.args; build the modules member and member-tools first"
                             .formatted(directory));
         }
@@ -75,8 +74,7 @@ record MemberDistribution(
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1))
                 .findFirst()
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT, "%s has no %s-VERSION.jar".formatted(lib, name)));
+                .orElseThrow(() -> BundleFailure.badInput("%s has no %s-VERSION.jar".formatted(lib, name)));
     }
 
     private static Instant builtAt(Path member) throws IOException {
@@ -101,9 +99,7 @@ record MemberDistribution(
         List<String> lines = argumentsAt(home);
         int option = lines.indexOf("-cp");
         if (option < 0 || option + 1 >= lines.size()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "member.args has no class path, expected a line -cp and one after it");
+            throw BundleFailure.badInput("member.args has no class path, expected a line -cp and one after it");
         }
         return lines.get(option + 1);
     }

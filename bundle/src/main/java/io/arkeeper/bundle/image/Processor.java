@@ -38,14 +38,12 @@ enum Processor {
                         && platform.architecture().equals(processor.debianName)
                         && platform.variant().isEmpty())
                 .findFirst()
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
-                        "platform is %s, expected %s"
-                                .formatted(
-                                        platform,
-                                        Arrays.stream(values())
-                                                .map(processor -> "linux/" + processor.debianName)
-                                                .collect(Collectors.joining(" or ")))));
+                .orElseThrow(() -> BundleFailure.badInput("platform is %s, expected %s"
+                        .formatted(
+                                platform,
+                                Arrays.stream(values())
+                                        .map(processor -> "linux/" + processor.debianName)
+                                        .collect(Collectors.joining(" or ")))));
     }
 
     /** The processor of this machine, if it is supported. */
@@ -87,10 +85,8 @@ enum Processor {
                     && header[3] == 'F';
             int machine = isElf ? (header[ELF_MACHINE] & 0xff) | ((header[ELF_MACHINE + 1] & 0xff) << 8) : elfMachine;
             if (machine != elfMachine) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
-                        "%s is built for another processor (ELF machine %d), expected %s (%d)"
-                                .formatted(path, machine, debianName, elfMachine));
+                throw BundleFailure.badInput("%s is built for another processor (ELF machine %d), expected %s (%d)"
+                        .formatted(path, machine, debianName, elfMachine));
             }
         }
     }

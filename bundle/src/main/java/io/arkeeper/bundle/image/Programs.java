@@ -31,13 +31,11 @@ final class Programs {
             String text = Files.readString(output, UTF_8);
             if (!finished || process.exitValue() != 0) {
                 process.destroyForcibly();
-                throw new BundleFailure(
-                        BundleFailure.Kind.ENVIRONMENT,
-                        "%s failed: %s %s"
-                                .formatted(
-                                        what,
-                                        command.getFirst(),
-                                        finished ? "printed: " + text.strip() : "did not finish within " + timeout));
+                throw BundleFailure.environment("%s failed: %s %s"
+                        .formatted(
+                                what,
+                                command.getFirst(),
+                                finished ? "printed: " + text.strip() : "did not finish within " + timeout));
             }
             return text;
         } catch (InterruptedException e) {

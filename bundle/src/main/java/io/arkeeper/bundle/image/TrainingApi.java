@@ -93,8 +93,7 @@ final class TrainingApi implements AutoCloseable {
     /** Waits for a request: each leader asks for the wanted number of members. */
     void requireRequest() throws InterruptedException {
         if (!requested.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
+            throw BundleFailure.environment(
                     "training the AOT cache: no member requested the size of the ensemble; build with --no-aot");
         }
     }

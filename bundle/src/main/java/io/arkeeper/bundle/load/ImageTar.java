@@ -56,8 +56,7 @@ final class ImageTar {
             }
             others.add(itsPlatform);
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        throw BundleFailure.badInput(
                 "%s has the image for %s, expected one for this machine, %s; get the bundle for that platform"
                         .formatted(
                                 place,

@@ -56,14 +56,12 @@ public final class Loader {
                 : here;
         return switch (likely.size()) {
             case 0 ->
-                throw new BundleFailure(
-                        BundleFailure.Kind.ENVIRONMENT,
+                throw BundleFailure.environment(
                         "found no container runtime, expected one of %s; run this command on a node as root, or name the runtime with --into"
                                 .formatted(list(List.of(LoadTarget.values()))));
             case 1 -> likely.getFirst();
             default ->
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
+                throw BundleFailure.badInput(
                         "found several container runtimes: %s; name the one that Kubernetes uses with --into"
                                 .formatted(list(likely)));
         };
@@ -91,8 +89,7 @@ public final class Loader {
             BundleWriter.requireRoom(space, copied.toString(), folder, image.size());
             image.writeTo(copied);
         } catch (IOException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.STORAGE,
+            throw BundleFailure.storage(
                     "%s cannot be written (%s); run this command as root on the node, or give the directory with --images-dir"
                             .formatted(copied, reason(e)),
                     e);
@@ -128,8 +125,7 @@ public final class Loader {
         boolean isThere = target != LoadTarget.CONTAINERD
                 || found.output().contains(image.root().digest().toString());
         if (!isThere) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
+            throw BundleFailure.notVerified(
                     "%s accepted the image but has another one under %s than %s; remove that one and load again"
                             .formatted(target, image.name().full(), image.root().digest()));
         }
@@ -189,8 +185,7 @@ public final class Loader {
 
     private static void require(LoadTarget target, List<String> command, Machine.Ended ended) {
         if (ended.exitCode() != 0) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
+            throw BundleFailure.environment(
                     "'%s' failed with exit code %d (%s); check that %s runs and that this user may use it"
                             .formatted(String.join(" ", command), ended.exitCode(), ended.lastLine(), target));
         }

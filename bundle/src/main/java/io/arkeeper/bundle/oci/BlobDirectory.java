@@ -75,8 +75,7 @@ public final class BlobDirectory implements BlobSource {
         if (!has(descriptor.digest())
                 || Files.size(path(descriptor.digest())) != descriptor.size()
                 || !Digest.of(path(descriptor.digest())).equals(descriptor.digest())) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
+            throw BundleFailure.notVerified(
                     "blob %s in %s is missing or damaged".formatted(descriptor.digest(), directory));
         }
     }

@@ -13,19 +13,14 @@ final class CheckedRead {
 
     static byte[] small(BlobSource blobs, Descriptor descriptor) throws IOException {
         if (descriptor.size() < 0 || descriptor.size() > LARGEST_DOCUMENT) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s claims %d bytes for %s, expected at most %d"
-                            .formatted(
-                                    descriptor.digest(), descriptor.size(), descriptor.mediaType(), LARGEST_DOCUMENT));
+            throw BundleFailure.badInput("%s claims %d bytes for %s, expected at most %d"
+                    .formatted(descriptor.digest(), descriptor.size(), descriptor.mediaType(), LARGEST_DOCUMENT));
         }
         try (InputStream in = blobs.open(descriptor.digest())) {
             byte[] bytes = in.readNBytes((int) descriptor.size() + 1);
             if (bytes.length != descriptor.size() || !Digest.of(bytes).equals(descriptor.digest())) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
-                        "blob %s does not match its digest; the file is damaged or was changed"
-                                .formatted(descriptor.digest()));
+                throw BundleFailure.notVerified("blob %s does not match its digest; the file is damaged or was changed"
+                        .formatted(descriptor.digest()));
             }
             return bytes;
         }

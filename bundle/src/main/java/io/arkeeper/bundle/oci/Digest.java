@@ -26,8 +26,7 @@ public record Digest(String hex) implements Comparable<Digest> {
 
     public Digest {
         if (!HEX.matcher(hex).matches()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "a digest is '%s', expected 64 hexadecimal digits after sha256:".formatted(hex));
         }
     }
@@ -35,8 +34,7 @@ public record Digest(String hex) implements Comparable<Digest> {
     /** Reads {@code sha256:HEX}. */
     public static Digest parse(String text) {
         if (!text.startsWith(PREFIX)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "a digest is '%s', expected sha256: and 64 hexadecimal digits".formatted(text));
         }
         return new Digest(text.substring(PREFIX.length()));

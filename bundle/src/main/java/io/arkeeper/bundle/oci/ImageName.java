@@ -16,8 +16,7 @@ public record ImageName(String registry, String repository, String tag) {
 
     public ImageName {
         if (!REPOSITORY.matcher(repository).matches() || !TAG.matcher(tag).matches()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "image name is '%s:%s', expected [REGISTRY/]REPOSITORY:TAG in lower case; use arkeeper/zookeeper:3.10.0-0.3.0"
                             .formatted(repository, tag));
         }

@@ -24,6 +24,6 @@ public final class JsonReader {
     }
 
     private static BundleFailure damaged(String problem) {
-        return new BundleFailure(BundleFailure.Kind.BAD_INPUT, problem + "; the file is damaged");
+        return BundleFailure.badInput(problem + "; the file is damaged");
     }
 }

@@ -48,7 +48,7 @@ public final class LayoutReader implements BlobSource, AutoCloseable {
 
     public static LayoutReader open(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new BundleFailure(BundleFailure.Kind.BAD_INPUT, "%s is not a file".formatted(file));
+            throw BundleFailure.badInput("%s is not a file".formatted(file));
         }
         requireEnd(file);
         Map<String, TarArchiveEntry> entries;
@@ -77,9 +77,7 @@ public final class LayoutReader implements BlobSource, AutoCloseable {
                 read = channel.read(end);
             }
             if (!Arrays.equals(end.array(), END) || end.hasRemaining()) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
-                        "%s is not a tar file or is incomplete; copy it again".formatted(file));
+                throw BundleFailure.badInput("%s is not a tar file or is incomplete; copy it again".formatted(file));
             }
         }
     }
@@ -88,10 +86,8 @@ public final class LayoutReader implements BlobSource, AutoCloseable {
         try {
             return new TarFile(file);
         } catch (IOException | IllegalArgumentException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s is not a complete tar file (%s); copy it again".formatted(file, e.getMessage()),
-                    e);
+            throw BundleFailure.badInput(
+                    "%s is not a complete tar file (%s); copy it again".formatted(file, e.getMessage()), e);
         }
     }
 
@@ -104,8 +100,7 @@ public final class LayoutReader implements BlobSource, AutoCloseable {
             String name = entry.getName().startsWith("./") ? entry.getName().substring(2) : entry.getName();
             boolean climbs = name.startsWith("/") || List.of(name.split("/")).contains("..");
             if (!isPlain(entry) || climbs || entries.put(name, entry) != null) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
+                throw BundleFailure.badInput(
                         "%s has the entry '%s', expected plain files, each once and below the root; it was not made by Arkeeper"
                                 .formatted(file, entry.getName()));
             }
@@ -113,8 +108,7 @@ public final class LayoutReader implements BlobSource, AutoCloseable {
         long size = Files.size(file);
         entries.forEach((name, entry) -> {
             if (entry.getDataOffset() + entry.getSize() > size) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
+                throw BundleFailure.notVerified(
                         "%s ends in the middle of '%s'; it is incomplete: copy it again".formatted(file, name));
             }
         });
@@ -256,8 +250,7 @@ public final class LayoutReader implements BlobSource, AutoCloseable {
         for (Descriptor descriptor : reachable()) {
             long size = require(descriptor.digest().blobPath()).getSize();
             if (size != descriptor.size()) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
+                throw BundleFailure.notVerified(
                         "%s: blob %s has %d bytes, expected %d; the file is damaged or was changed, copy it again"
                                 .formatted(file, descriptor.digest(), size, descriptor.size()));
             }
@@ -266,8 +259,7 @@ public final class LayoutReader implements BlobSource, AutoCloseable {
             try (InputStream in = open(digest)) {
                 Digest found = Digest.of(in);
                 if (!found.equals(digest)) {
-                    throw new BundleFailure(
-                            BundleFailure.Kind.NOT_VERIFIED,
+                    throw BundleFailure.notVerified(
                             "%s: blob %s has the digest %s; the file is damaged or was changed, copy it again"
                                     .formatted(file, digest, found));
                 }
@@ -278,9 +270,7 @@ public final class LayoutReader implements BlobSource, AutoCloseable {
     private TarArchiveEntry require(String name) {
         TarArchiveEntry entry = entries.get(name);
         if (entry == null) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s has no entry '%s', expected an OCI layout in a tar".formatted(file, name));
+            throw BundleFailure.badInput("%s has no entry '%s', expected an OCI layout in a tar".formatted(file, name));
         }
         return entry;
     }

@@ -183,8 +183,7 @@ public final class LayoutWriter {
             in.transferTo(tar);
         }
         if (!Digest.finished(sha256).equals(descriptor.digest())) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
+            throw BundleFailure.notVerified(
                     "blob %s changed while it was being written; build again".formatted(descriptor.digest()));
         }
         tar.closeArchiveEntry();

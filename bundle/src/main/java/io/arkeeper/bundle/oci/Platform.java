@@ -43,9 +43,7 @@ public record Platform(String os, String architecture, Optional<String> variant)
     public static Platform parse(String text) {
         List<String> parts = List.of(text.split("/", -1));
         if (parts.size() < 2 || parts.size() > 3 || parts.contains("")) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "platform is '%s', expected OS/ARCHITECTURE; use linux/amd64".formatted(text));
+            throw BundleFailure.badInput("platform is '%s', expected OS/ARCHITECTURE; use linux/amd64".formatted(text));
         }
         return new Platform(
                 parts.get(0), parts.get(1), parts.size() == 3 ? Optional.of(parts.get(2)) : Optional.empty());

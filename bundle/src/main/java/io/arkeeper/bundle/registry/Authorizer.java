@@ -63,24 +63,19 @@ final class Authorizer {
                         ? refresh(realm, form, scopes)
                         : ask(realm, form, scopes));
         if (answer.status() == 401 || answer.status() == 403) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.DENIED,
+            throw BundleFailure.denied(
                     "%s issued no token for registry %s (%s); give --username and --password-stdin, or log in again"
                             .formatted(realm.getHost(), registry.host(), answer.inWords()));
         }
         if (answer.status() != 200) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.REGISTRY,
-                    "%s issued no token for registry %s (%s); try again later"
-                            .formatted(realm.getHost(), registry.host(), answer.inWords()));
+            throw BundleFailure.registry("%s issued no token for registry %s (%s); try again later"
+                    .formatted(realm.getHost(), registry.host(), answer.inWords()));
         }
         Tree json = JsonReader.read("the token from " + realm.getHost(), answer.body());
         return json.text("token")
                 .or(() -> json.text("access_token"))
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.REGISTRY,
-                        "%s sent a response without a token for registry %s"
-                                .formatted(realm.getHost(), registry.host())));
+                .orElseThrow(() -> BundleFailure.registry("%s sent a response without a token for registry %s"
+                        .formatted(realm.getHost(), registry.host())));
     }
 
     private URI realm(Challenge challenge) {
@@ -94,10 +89,8 @@ final class Authorizer {
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.REGISTRY,
-                "registry %s names the token server '%s', expected an https URL"
-                        .formatted(registry.host(), Printable.withSpaces(text)));
+        throw BundleFailure.registry("registry %s names the token server '%s', expected an https URL"
+                .formatted(registry.host(), Printable.withSpaces(text)));
     }
 
     /** Each scope is a separate parameter here. */

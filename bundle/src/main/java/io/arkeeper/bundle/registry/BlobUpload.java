@@ -155,8 +155,7 @@ final class BlobUpload {
     private Position advanced(RegistryAnswer answer, Position from) {
         long offset = answer.header("Range").isPresent() ? received(answer) : from.offset() + lengthAt(from);
         if (offset <= from.offset() || offset > blob.size()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.REGISTRY,
+            throw BundleFailure.registry(
                     "registry %s accepted a piece of %s after byte %d but reports %d bytes; it does not store uploads correctly"
                             .formatted(registry.address().host(), blob.digest(), from.offset(), offset));
         }
@@ -194,8 +193,7 @@ final class BlobUpload {
             return RetryingHttp.cannotReach(registry.address().host(), lastFailure);
         }
         if (answer.get().status() == 400 && answer.get().inWords().contains("digest")) {
-            return new BundleFailure(
-                    BundleFailure.Kind.NOT_VERIFIED,
+            return BundleFailure.notVerified(
                     "registry %s received data that does not match %s; the file is damaged: check it with 'bundle verify'"
                             .formatted(registry.address().host(), blob.digest()));
         }

@@ -119,8 +119,7 @@ final class CredentialHelper {
     }
 
     private BundleFailure failure(String server, String why) {
-        return new BundleFailure(
-                BundleFailure.Kind.ENVIRONMENT,
+        return BundleFailure.environment(
                 "the login for %s is stored in %s, which returned none (%s); log in again, or give --username and --password-stdin"
                         .formatted(server, name, why.lines().findFirst().orElse("")));
     }

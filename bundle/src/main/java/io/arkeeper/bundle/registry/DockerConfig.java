@@ -181,8 +181,7 @@ public final class DockerConfig {
     }
 
     private static BundleFailure damaged(String file) {
-        return new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        return BundleFailure.badInput(
                 "%s has an auth that is not base64 of USER:PASSWORD; log in again".formatted(file));
     }
 
@@ -190,8 +189,7 @@ public final class DockerConfig {
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT, "%s cannot be read; check its permissions".formatted(file), e);
+            throw BundleFailure.environment("%s cannot be read; check its permissions".formatted(file), e);
         }
     }
 }

@@ -44,10 +44,8 @@ public final class Pull {
             return new Index(List.of(manifest(root, mediaType)));
         }
         if (!mediaType.isIndex()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s:%s is a '%s', expected an image or an index of images; name another"
-                            .formatted(place, reference, mediaType));
+            throw BundleFailure.badInput("%s:%s is a '%s', expected an image or an index of images; name another"
+                    .formatted(place, reference, mediaType));
         }
         return new Index(images(Index.read(place, root.bytes()), platforms));
     }
@@ -86,8 +84,7 @@ public final class Pull {
 
     private Registry.Stored stored(String reference) throws InterruptedException {
         return registry.manifest(repository, reference)
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.REGISTRY,
+                .orElseThrow(() -> BundleFailure.registry(
                         "registry %s has no image %s under %s; check its name, or log in with docker or podman"
                                 .formatted(registry.address().host(), repository, reference)));
     }
@@ -103,8 +100,7 @@ public final class Pull {
     }
 
     private BundleFailure other(Digest expected, Digest found) {
-        return new BundleFailure(
-                BundleFailure.Kind.NOT_VERIFIED,
+        return BundleFailure.notVerified(
                 "registry %s sent %s for %s@%s; the data was changed on the way: try again, or fetch the image another way"
                         .formatted(registry.address().host(), found, repository, expected));
     }

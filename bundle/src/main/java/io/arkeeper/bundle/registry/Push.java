@@ -140,8 +140,7 @@ public final class Push {
             }
         }
         if (!blobs.has(blob.digest())) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "blob %s is neither in the file nor in %s; a differential needs a registry that has its base: push that first"
                             .formatted(blob.digest(), repository));
         }
@@ -191,8 +190,7 @@ public final class Push {
     }
 
     private BundleFailure changed(String what) {
-        return new BundleFailure(
-                BundleFailure.Kind.NOT_VERIFIED,
+        return BundleFailure.notVerified(
                 "registry %s accepted %s but does not return it unchanged; see its log and push again"
                         .formatted(registry.address().host(), what));
     }
@@ -273,8 +271,7 @@ public final class Push {
         /** A registry would detect it only after the whole upload, or not at all. */
         private static void requireSize(Descriptor blob, BlobSource source) throws IOException {
             if (source.has(blob.digest()) && source.size(blob.digest()) != blob.size()) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
+                throw BundleFailure.notVerified(
                         "blob %s has %d bytes, expected %d; the file is damaged or was changed, copy it again"
                                 .formatted(blob.digest(), source.size(blob.digest()), blob.size()));
             }

@@ -42,8 +42,7 @@ final class Redirects {
             boolean isRead = next.method().equals("GET") || next.method().equals("HEAD");
             next = answer.status() == 303 && !isRead ? Call.of("GET", location) : next.at(location);
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.REGISTRY,
+        throw BundleFailure.registry(
                 "registry %s redirected %s %s more than %d times, at last to %s; correct its redirects, or give the address they should lead to"
                         .formatted(registry.host(), call.method(), call.uri().getPath(), MOST, place(next.uri())));
     }
@@ -52,8 +51,7 @@ final class Redirects {
     private void requireAsSafe(Call call, URI location) {
         boolean isCompared = call.body().isEmpty() && call.uri().getPath().contains("sha256:");
         if ("http".equals(location.getScheme()) && !registry.plain() && !isCompared) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.REGISTRY,
+            throw BundleFailure.registry(
                     "registry %s redirects %s %s to %s, expected https; correct its redirects, or give --plain-http to allow it"
                             .formatted(
                                     registry.host(), call.method(), call.uri().getPath(), place(location)));
@@ -81,9 +79,7 @@ final class Redirects {
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.REGISTRY,
-                "registry %s sent the Location '%s', expected a URL"
-                        .formatted(registry.host(), Printable.withSpaces(text)));
+        throw BundleFailure.registry("registry %s sent the Location '%s', expected a URL"
+                .formatted(registry.host(), Printable.withSpaces(text)));
     }
 }

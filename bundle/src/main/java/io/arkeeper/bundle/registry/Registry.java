@@ -246,8 +246,7 @@ public final class Registry implements AutoCloseable {
         if (!Endpoint.areTheSame(address.base(), answer.uri())) {
             String other = Endpoint.authority(answer.uri());
             if (answer.status() == 401) {
-                return new BundleFailure(
-                        BundleFailure.Kind.DENIED,
+                return BundleFailure.denied(
                         "registry %s redirects to %s, which needs a login for %s (%s); passwords are not sent to other hosts: use the address %s instead"
                                 .formatted(host, other, repository, reason, other));
             }
@@ -255,35 +254,27 @@ public final class Registry implements AutoCloseable {
         }
         return switch (answer.status()) {
             case 401 ->
-                new BundleFailure(
-                        BundleFailure.Kind.DENIED,
+                BundleFailure.denied(
                         "registry %s rejected the credentials for %s (%s); give --username and --password-stdin, or log in with docker or podman"
                                 .formatted(host, repository, reason));
             case 403 ->
-                new BundleFailure(
-                        BundleFailure.Kind.DENIED,
+                BundleFailure.denied(
                         "registry %s denied access to %s (%s); ask for the permission, or give another path"
                                 .formatted(host, repository, reason));
             case 404 ->
-                new BundleFailure(
-                        BundleFailure.Kind.REGISTRY,
-                        "registry %s has no project for %s (%s); create it first, or give another path"
-                                .formatted(host, repository, reason));
+                BundleFailure.registry("registry %s has no project for %s (%s); create it first, or give another path"
+                        .formatted(host, repository, reason));
             case 429 ->
-                new BundleFailure(
-                        BundleFailure.Kind.REGISTRY,
+                BundleFailure.registry(
                         "registry %s reported too many requests %d times (%s); try again later with --jobs 1, finished blobs are kept"
                                 .formatted(host, http.policy().attempts(), reason));
             case 500, 502, 503, 504 ->
-                new BundleFailure(
-                        BundleFailure.Kind.REGISTRY,
+                BundleFailure.registry(
                         "registry %s failed %d times (%s); see its log and try again, finished blobs are kept"
                                 .formatted(host, http.policy().attempts(), reason));
             default ->
-                new BundleFailure(
-                        BundleFailure.Kind.REGISTRY,
-                        "registry %s responded with %s to %s for %s, expected %d"
-                                .formatted(host, reason, verb, repository, expected));
+                BundleFailure.registry("registry %s responded with %s to %s for %s, expected %d"
+                        .formatted(host, reason, verb, repository, expected));
         };
     }
 

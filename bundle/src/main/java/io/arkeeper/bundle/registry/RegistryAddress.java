@@ -51,8 +51,7 @@ public record RegistryAddress(String host, String path, boolean plain) {
         String host = (slash < 0 ? rest : rest.substring(0, slash)).toLowerCase(Locale.ROOT);
         boolean loopback = LOOPBACK.matcher(host).matches();
         if (hasHttp && !loopback && !plainAllowed) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "registry is '%s', expected https: only loopback is used without TLS; give --plain-http to allow it"
                             .formatted(text));
         }
@@ -84,8 +83,7 @@ public record RegistryAddress(String host, String path, boolean plain) {
     }
 
     private static BundleFailure wrong(String text) {
-        return new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        return BundleFailure.badInput(
                 "registry is '%s', expected HOST[:PORT][/PATH] with a path in lower case; use registry.example.com:5000/platform"
                         .formatted(text));
     }

@@ -152,11 +152,9 @@ final class RetryingHttp implements AutoCloseable {
     /** The error for a failed request, with the cause and what to do. */
     static BundleFailure cannotReach(String host, IOException e) {
         if (e instanceof LocalReadFailed) {
-            return new BundleFailure(
-                    BundleFailure.Kind.STORAGE, "the file cannot be read (%s)".formatted(e.getMessage()), e);
+            return BundleFailure.storage("the file cannot be read (%s)".formatted(e.getMessage()), e);
         }
-        return new BundleFailure(
-                BundleFailure.Kind.REGISTRY, "registry %s cannot be used: %s".formatted(host, reason(e)), e);
+        return BundleFailure.registry("registry %s cannot be used: %s".formatted(host, reason(e)), e);
     }
 
     private static String reason(IOException e) {

@@ -70,8 +70,7 @@ public final class TrustedCertificates {
     }
 
     private static BundleFailure cannot(Exception e) {
-        return new BundleFailure(
-                BundleFailure.Kind.ENVIRONMENT, "this Java cannot set up TLS (%s)".formatted(e.getMessage()), e);
+        return BundleFailure.environment("this Java cannot set up TLS (%s)".formatted(e.getMessage()), e);
     }
 
     /** Ignores files without certificates, because the system's directories may contain any file. */
@@ -91,15 +90,10 @@ public final class TrustedCertificates {
             }
             return certificates;
         } catch (CertificateException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s is not a PEM file with certificates; give the CA of your registry".formatted(file),
-                    e);
+            throw BundleFailure.badInput(
+                    "%s is not a PEM file with certificates; give the CA of your registry".formatted(file), e);
         } catch (IOException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s cannot be read; check the path of the CA file".formatted(file),
-                    e);
+            throw BundleFailure.badInput("%s cannot be read; check the path of the CA file".formatted(file), e);
         }
     }
 }

@@ -61,8 +61,7 @@ public record PushableContent(ImageName name, Artifact image, Optional<Artifact>
         String place = layout.file().toString();
         List<Descriptor> images = layout.root().manifests();
         if (images.size() != 1) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is not a bundle and has %d images, expected one; make one with 'arkeeper bundle create'"
                             .formatted(place, images.size()));
         }
@@ -74,8 +73,7 @@ public record PushableContent(ImageName name, Artifact image, Optional<Artifact>
     private static ImageName name(String place, Descriptor image) {
         String name = image.annotations().get(LayoutWriter.CONTAINERD_NAME);
         if (name == null) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s: its image has no annotation '%s', so it has no name; make it with 'arkeeper image build'"
                             .formatted(place, LayoutWriter.CONTAINERD_NAME));
         }
@@ -84,8 +82,7 @@ public record PushableContent(ImageName name, Artifact image, Optional<Artifact>
 
     private static Artifact artifact(String place, Part part) {
         if (part.repository().isEmpty() || part.tag().isEmpty()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s: part '%s' has no repository or tag; the file is damaged".formatted(place, part.kind()));
         }
         return new Artifact(part.repository().get(), part.tag().get(), part.descriptor());
@@ -111,14 +108,12 @@ public record PushableContent(ImageName name, Artifact image, Optional<Artifact>
                     .filter(signature -> signs(signature, artifact))
                     .toList();
             if (about.isEmpty()) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
+                throw BundleFailure.notVerified(
                         "%s: %s:%s is not signed, expected a signature by %s; get a signed file from its publisher"
                                 .formatted(place, artifact.repository(), artifact.tag(), verifier));
             }
             if (!isSigned(artifact, about, verifier, blobs)) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.NOT_VERIFIED,
+                throw BundleFailure.notVerified(
                         "%s: %s:%s is signed with another key than %s; get the file or the key again from its publisher"
                                 .formatted(place, artifact.repository(), artifact.tag(), verifier));
             }
@@ -145,8 +140,7 @@ public record PushableContent(ImageName name, Artifact image, Optional<Artifact>
     public void requireWhole(String place, BlobSource blobs) throws IOException {
         for (Digest digest : needed(blobs)) {
             if (!blobs.has(digest)) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
+                throw BundleFailure.badInput(
                         "%s has no blob %s; it is a differential: complete it with 'bundle apply', or push it to a registry that has the other blobs"
                                 .formatted(place, digest));
             }

@@ -99,8 +99,7 @@ final class LayerScan {
         try {
             return new ZstdCompressorInputStream(layer);
         } catch (LinkageError e) { // the zstd library is for linux/amd64 and is loaded from the temporary directory
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
+            throw BundleFailure.environment(
                     "a layer of the base is compressed with zstd, whose library cannot be loaded (%s); use a base with gzip, or run this on linux/amd64 with a /tmp that is not mounted noexec"
                             .formatted(e.getMessage()),
                     e);

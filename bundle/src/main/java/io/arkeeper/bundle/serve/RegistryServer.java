@@ -97,10 +97,8 @@ public final class RegistryServer implements AutoCloseable {
     }
 
     private static BundleFailure cannotListen(InetSocketAddress address, String reason) {
-        return new BundleFailure(
-                BundleFailure.Kind.ENVIRONMENT,
-                "cannot listen on %s:%d (%s); give another address with --listen"
-                        .formatted(address.getHostString(), address.getPort(), reason));
+        return BundleFailure.environment("cannot listen on %s:%d (%s); give another address with --listen"
+                .formatted(address.getHostString(), address.getPort(), reason));
     }
 
     public InetSocketAddress address() {

@@ -45,22 +45,19 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
         try {
             own.checkValidity(Date.from(clock.instant()));
         } catch (CertificateExpiredException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s expired at %s; renew it, or delete a generated certificate and its key"
                             .formatted(certificateFile, own.getNotAfter().toInstant()),
                     e);
         } catch (CertificateException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is valid from %s; check the clock"
                             .formatted(certificateFile, own.getNotBefore().toInstant()),
                     e);
         }
         PrivateKey key = key(keyFile);
         if (!PrivateKeyReader.belongTogether(key, own)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is not the key of %s; give a matching pair".formatted(keyFile, certificateFile));
         }
         return new ServerTls(context(chain, key), certificateFile, own);
@@ -88,8 +85,7 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
                 AtomicFile.write(
                         certificateFile, out -> out.write(made.certificate().getBytes(UTF_8)));
             } catch (IOException e) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.STORAGE,
+                throw BundleFailure.storage(
                         "cannot write %s (%s); give a directory with --tls-dir, or --cert and --key"
                                 .formatted(certificateFile, reason(e)),
                         e);
@@ -105,8 +101,7 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
         names.forEach(name -> missing.add(SelfSigned.canonical(name)));
         missing.removeAll(names(certificate));
         if (!missing.isEmpty()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is not valid for %s; delete it and its key, and copy the new certificate to the nodes"
                             .formatted(certificateFile, String.join(", ", missing)));
         }
@@ -133,8 +128,7 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
             }
             return chain;
         } catch (CertificateException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is not a PEM file with a certificate; give the server's certificate, followed by its issuers"
                             .formatted(file),
                     e);
@@ -147,17 +141,15 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
         try {
             return PrivateKeyReader.read(file.toString(), Files.readString(file));
         } catch (InvalidSetting e) {
-            throw new BundleFailure(BundleFailure.Kind.BAD_INPUT, e.getMessage(), e);
+            throw BundleFailure.badInput(e.getMessage(), e);
         } catch (IOException e) {
             throw unreadable(file, e);
         }
     }
 
     private static BundleFailure unreadable(Path file, IOException e) {
-        return new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
-                "%s cannot be read (%s); check the path and its permissions".formatted(file, reason(e)),
-                e);
+        return BundleFailure.badInput(
+                "%s cannot be read (%s); check the path and its permissions".formatted(file, reason(e)), e);
     }
 
     private static String reason(IOException e) {
@@ -174,8 +166,7 @@ public record ServerTls(SSLContext context, Path certificateFile, X509Certificat
             context.init(new KeyManager[] {TlsSetup.keys(key, chain)}, null, null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT, "this Java cannot set up TLS (%s)".formatted(e.getMessage()), e);
+            throw BundleFailure.environment("this Java cannot set up TLS (%s)".formatted(e.getMessage()), e);
         }
     }
 }

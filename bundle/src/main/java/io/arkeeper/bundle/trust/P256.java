@@ -36,17 +36,15 @@ public final class P256 {
     }
 
     static BundleFailure other(String place) {
-        return new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        return BundleFailure.badInput(
                 "%s has no ECDSA key on the curve P-256; make a pair with 'bundle keygen'".formatted(place));
     }
 
     /** @param expected what the text should hold, for the message */
     static PemBlock block(String place, String text, String expected) {
         return PemBlock.first(text)
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
-                        "%s is not a key in PEM, expected %s; make a pair with 'bundle keygen'"
+                .orElseThrow(() ->
+                        BundleFailure.badInput("%s is not a key in PEM, expected %s; make a pair with 'bundle keygen'"
                                 .formatted(place, expected)));
     }
 }

@@ -79,10 +79,8 @@ public final class PrivateKeyFile {
         if (pem.label().equals(CLEAR)) {
             return key(place, pem.bytes());
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
-                "%s holds a '%s', expected '%s' or '%s'; make a pair with 'bundle keygen'"
-                        .formatted(place, pem.label(), SIGSTORE, CLEAR));
+        throw BundleFailure.badInput("%s holds a '%s', expected '%s' or '%s'; make a pair with 'bundle keygen'"
+                .formatted(place, pem.label(), SIGSTORE, CLEAR));
     }
 
     private static byte[] opened(String place, Tree json, byte[] passphrase) {
@@ -96,8 +94,7 @@ public final class PrivateKeyFile {
                 || Long.bitCount(n) != 1
                 || params.requiredNumber("r") != SCRYPT_R
                 || params.requiredNumber("p") != SCRYPT_P) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s is encrypted in a way cosign does not use; make a pair with 'bundle keygen'".formatted(place));
         }
         byte[] boxKey = SCrypt.generate(
@@ -106,8 +103,8 @@ public final class PrivateKeyFile {
                         boxKey,
                         bytes(place, json.requiredTree("cipher").requiredText("nonce")),
                         bytes(place, json.requiredText("ciphertext")))
-                .orElseThrow(() -> new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT, "the passphrase for %s is wrong; try again".formatted(place)));
+                .orElseThrow(
+                        () -> BundleFailure.badInput("the passphrase for %s is wrong; try again".formatted(place)));
     }
 
     private static ECPrivateKey key(String place, byte[] pkcs8) {
@@ -125,8 +122,7 @@ public final class PrivateKeyFile {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT, "%s is damaged; restore it from a backup".formatted(place), e);
+            throw BundleFailure.badInput("%s is damaged; restore it from a backup".formatted(place), e);
         }
     }
 

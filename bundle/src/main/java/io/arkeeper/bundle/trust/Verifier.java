@@ -26,10 +26,8 @@ public final class Verifier {
     public static Verifier read(String place, String text) {
         PemBlock pem = P256.block(place, text, "a public key");
         if (!pem.label().equals(LABEL)) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s holds a '%s', expected '%s'; give the public key of the pair"
-                            .formatted(place, pem.label(), LABEL));
+            throw BundleFailure.badInput("%s holds a '%s', expected '%s'; give the public key of the pair"
+                    .formatted(place, pem.label(), LABEL));
         }
         try {
             PublicKey key = KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(pem.bytes()));

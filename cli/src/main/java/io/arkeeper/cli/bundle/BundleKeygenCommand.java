@@ -70,8 +70,7 @@ final class BundleKeygenCommand implements Callable<Integer> {
     }
 
     private static BundleFailure exists(Path file) {
-        return new BundleFailure(
-                BundleFailure.Kind.STORAGE,
+        return BundleFailure.storage(
                 "%s exists already and is not overwritten; choose another name with -o".formatted(file));
     }
 }

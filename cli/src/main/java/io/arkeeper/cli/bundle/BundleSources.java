@@ -30,8 +30,7 @@ public record BundleSources(
     }
 
     static Path require(Optional<Path> source) {
-        return source.orElseThrow(() -> new BundleFailure(
-                BundleFailure.Kind.ENVIRONMENT,
+        return source.orElseThrow(() -> BundleFailure.environment(
                 "this command was unpacked from a bundle and cannot make one; use ./arkeeper of a source checkout"));
     }
 }

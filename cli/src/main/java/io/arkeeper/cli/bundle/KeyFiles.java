@@ -32,17 +32,12 @@ final class KeyFiles {
 
     private static String text(Path file) throws IOException {
         if (!Files.isRegularFile(file) || Files.size(file) > LARGEST) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s is not a key file; give one made by 'bundle keygen'".formatted(file));
+            throw BundleFailure.badInput("%s is not a key file; give one made by 'bundle keygen'".formatted(file));
         }
         try {
             return TextFile.read(file);
         } catch (BundleFailure e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
-                    "%s is not a key file; give one made by 'bundle keygen'".formatted(file),
-                    e);
+            throw BundleFailure.badInput("%s is not a key file; give one made by 'bundle keygen'".formatted(file), e);
         }
     }
 }

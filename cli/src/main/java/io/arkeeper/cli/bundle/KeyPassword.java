@@ -53,7 +53,7 @@ public record KeyPassword(Map<String, String> environment, Function<String, Opti
                 .orElseThrow(KeyPassword::noTerminal)
                 .getBytes(UTF_8);
         if (!Arrays.equals(first, second)) {
-            throw new BundleFailure(BundleFailure.Kind.BAD_INPUT, "the two passwords differ; try again");
+            throw BundleFailure.badInput("the two passwords differ; try again");
         }
         return first;
     }
@@ -66,8 +66,7 @@ public record KeyPassword(Map<String, String> environment, Function<String, Opti
     }
 
     private static BundleFailure noTerminal() {
-        return new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        return BundleFailure.badInput(
                 "the key needs a password and there is no terminal to type it; set %s".formatted(VARIABLES.getFirst()));
     }
 }

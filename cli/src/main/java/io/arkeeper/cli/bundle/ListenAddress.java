@@ -26,8 +26,7 @@ final class ListenAddress {
                 // reported below
             }
         }
-        throw new BundleFailure(
-                BundleFailure.Kind.BAD_INPUT,
+        throw BundleFailure.badInput(
                 "--listen is '%s', expected ADDRESS:PORT; use 0.0.0.0:5000 for all addresses".formatted(text));
     }
 }

@@ -147,7 +147,7 @@ final class PushCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (jobs < 1 || jobs > 32) {
-            throw bad("--jobs is %d, expected 1 to 32; use 3".formatted(jobs));
+            throw BundleFailure.badInput("--jobs is %d, expected 1 to 32; use 3".formatted(jobs));
         }
         requireWritable(valuesOut);
         RegistryAddress address = RegistryAddress.parse(registry, plainHttp);
@@ -234,7 +234,8 @@ final class PushCommand implements Callable<Integer> {
 
     private Optional<Credentials> credentials(RegistryAddress address) throws IOException {
         if (username.isPresent() != passwordFromInput) {
-            throw bad("--username and --password-stdin belong together; give both, or log in with docker or podman");
+            throw BundleFailure.badInput(
+                    "--username and --password-stdin belong together; give both, or log in with docker or podman");
         }
         if (username.isPresent()) {
             String password = new String(cli.input().readAllBytes(), UTF_8)
@@ -242,16 +243,12 @@ final class PushCommand implements Callable<Integer> {
                     .findFirst()
                     .orElse("");
             if (password.isEmpty()) {
-                throw bad("standard input has no password; use --password-stdin < FILE");
+                throw BundleFailure.badInput("standard input has no password; use --password-stdin < FILE");
             }
             return Optional.of(new Credentials(username.get(), password));
         }
         Path home = Path.of(System.getProperty("user.home"));
         return DockerConfig.usual(cli.environment(), home).find(address);
-    }
-
-    private static BundleFailure bad(String sentence) {
-        return new BundleFailure(BundleFailure.Kind.BAD_INPUT, sentence);
     }
 
     /** Checked before the push, which can take an hour. */
@@ -262,9 +259,7 @@ final class PushCommand implements Callable<Integer> {
                 && Files.isWritable(directory)
                 && !Files.isDirectory(values);
         if (!usable) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.STORAGE,
-                    "%s cannot be written; give another file with --values-out".formatted(values));
+            throw BundleFailure.storage("%s cannot be written; give another file with --values-out".formatted(values));
         }
     }
 

@@ -101,7 +101,7 @@ final class ServeCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         InetSocketAddress address = ListenAddress.parse(listen);
         if (plainHttp && !address.getAddress().isLoopbackAddress()) {
-            throw bad(
+            throw BundleFailure.badInput(
                     "--listen is '%s', expected loopback with --plain-http: without TLS, others on the network could change the image; leave out --plain-http"
                             .formatted(listen));
         }
@@ -162,11 +162,11 @@ final class ServeCommand implements Callable<Integer> {
 
     private Optional<ServerTls> tls(LocalNames names, String hostName) {
         if (certificate.isPresent() != key.isPresent()) {
-            throw bad("--cert and --key belong together; give both, or neither to generate them");
+            throw BundleFailure.badInput("--cert and --key belong together; give both, or neither to generate them");
         }
         if (plainHttp) {
             if (certificate.isPresent()) {
-                throw bad("--cert and --plain-http exclude each other; leave one out");
+                throw BundleFailure.badInput("--cert and --plain-http exclude each other; leave one out");
             }
             return Optional.empty();
         }
@@ -185,14 +185,14 @@ final class ServeCommand implements Callable<Integer> {
 
     private TokenCheck tokenCheck() {
         if (token.isPresent() && tokenFile.isPresent()) {
-            throw bad("--token and --token-file exclude each other; leave one out");
+            throw BundleFailure.badInput("--token and --token-file exclude each other; leave one out");
         }
         if (!needsToken()) {
             return TokenCheck.open();
         }
         String secret = token.orElseGet(() -> read(tokenFile.orElseThrow())).strip();
         if (secret.isEmpty()) {
-            throw bad("the token is empty; leave out the option to serve every client");
+            throw BundleFailure.badInput("the token is empty; leave out the option to serve every client");
         }
         return TokenCheck.with(secret);
     }
@@ -201,12 +201,7 @@ final class ServeCommand implements Callable<Integer> {
         try {
             return TextFile.read(file);
         } catch (IOException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT, "%s cannot be read; give the file with the token".formatted(file), e);
+            throw BundleFailure.badInput("%s cannot be read; give the file with the token".formatted(file), e);
         }
-    }
-
-    private static BundleFailure bad(String sentence) {
-        return new BundleFailure(BundleFailure.Kind.BAD_INPUT, sentence);
     }
 }

@@ -52,8 +52,7 @@ public final class FetchedBase implements AutoCloseable {
         }
         String text = request.base().get().toString();
         if (!IMAGE.matcher(text).matches()) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "--base is '%s', expected a file or an image with its registry; use base.tar or registry.example.com/debian:12"
                             .formatted(text));
         }
@@ -83,14 +82,12 @@ public final class FetchedBase implements AutoCloseable {
                 InstantSource.system())) {
             Index root = new Pull(registry, repository, blobs).image(image.reference(), request.platforms());
             if (root.manifests().isEmpty()) {
-                throw new BundleFailure(
-                        BundleFailure.Kind.BAD_INPUT,
-                        "%s has no image for %s; give a base for that platform"
-                                .formatted(
-                                        image.full(),
-                                        request.platforms().stream()
-                                                .map(Platform::toString)
-                                                .collect(Collectors.joining(" or "))));
+                throw BundleFailure.badInput("%s has no image for %s; give a base for that platform"
+                        .formatted(
+                                image.full(),
+                                request.platforms().stream()
+                                        .map(Platform::toString)
+                                        .collect(Collectors.joining(" or "))));
             }
             new LayoutWriter(blobs, Instant.EPOCH).write(folder.resolve("base.tar"), root, Optional.empty());
         } catch (InterruptedException e) {

@@ -100,8 +100,7 @@ public final class ImageOptions {
         try {
             return Instant.ofEpochSecond(Long.parseLong(epoch));
         } catch (NumberFormatException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "SOURCE_DATE_EPOCH is '%s', expected seconds since 1970; unset it or use $(git log -1 --format=%%ct)"
                             .formatted(epoch),
                     e);

@@ -54,8 +54,8 @@ public final class FixedKeys {
     /** The keys that have no effect, a sentence each. */
     static List<String> ignored(SortedMap<String, String> given) {
         return given.entrySet().stream()
+                .filter(entry -> !YES.contains(entry.getValue().toLowerCase(Locale.ROOT)))
                 .flatMap(entry -> Stream.ofNullable(FIXED.get(OwnedKeys.plain(entry.getKey())))
-                        .filter(_ -> !YES.contains(entry.getValue().toLowerCase(Locale.ROOT)))
                         .map(fixed -> "extraConfig.%s is '%s', which has no effect: %s; remove it"
                                 .formatted(entry.getKey(), entry.getValue(), fixed.sentence())))
                 .toList();

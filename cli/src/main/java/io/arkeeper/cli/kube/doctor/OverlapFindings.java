@@ -40,9 +40,11 @@ public final class OverlapFindings {
                 reader.predecessor(snapshot.name()));
         List<Overlap> selections = overlaps.map(Overlaps::selections).orElse(List.of());
         List<Finding> findings = new ArrayList<>();
-        overlaps.filter(_ -> isRepelled).ifPresent(all -> all.repulsions(Optional.empty())
-                .forEach(
-                        each -> findings.add(finding(FindingCode.REPELLED, each).asCauseIn(snapshot.health()))));
+        if (isRepelled && overlaps.isPresent()) {
+            for (Overlap each : overlaps.get().repulsions(Optional.empty())) {
+                findings.add(finding(FindingCode.REPELLED, each).asCauseIn(snapshot.health()));
+            }
+        }
         selections.forEach(each -> findings.add(
                 finding(each.isHarmful() ? FindingCode.FOREIGN_SELECTOR : FindingCode.SELECTOR_OVERLAP, each)));
         findings.addAll(others);

@@ -141,8 +141,9 @@ record MemberObjects(String release, String namespace, String set, List<Selectin
         if (isEscaped(selector, targets, labels -> labels.put(NAME, AppLabel.OTHER))) {
             return Optional.of(setting("nameOverride=" + AppLabel.OTHER));
         }
-        return Optional.of("choose another release name")
-                .filter(_ -> isEscaped(selector, targets, labels -> labels.put(INSTANCE, "another name")));
+        return isEscaped(selector, targets, labels -> labels.put(INSTANCE, "another name"))
+                ? Optional.of("choose another release name")
+                : Optional.empty();
     }
 
     /** How the user sets values. */

@@ -134,8 +134,10 @@ public final class EnsembleSnapshotReader {
 
     /** Reads the node of a pod that is not ready or does not end, if the user may. */
     private PodView withNode(PodView pod) {
+        if (pod.ready() && !pod.deleting()) {
+            return pod;
+        }
         return pod.node()
-                .filter(_ -> !pod.ready() || pod.deleting())
                 .flatMap(node -> ClusterFailure.unlessForbidden(() -> cluster.get(ApiResource.NODES.clusterPath(node))))
                 .flatMap(node -> node)
                 .map(pod::on)

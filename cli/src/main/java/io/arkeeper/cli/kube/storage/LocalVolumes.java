@@ -119,9 +119,8 @@ public record LocalVolumes(List<String> assignments, List<Volume> volumes, Optio
 
     /** The name depends on no other node, so that a run with more nodes prints the former volumes unchanged. */
     private static Volume volume(Request request, Host host, String template, String size, int number) {
-        String folder = request.logFolder()
-                .filter(_ -> template.equals(ClaimTemplates.LOG))
-                .orElse(request.folder());
+        String folder =
+                template.equals(ClaimTemplates.LOG) ? request.logFolder().orElse(request.folder()) : request.folder();
         String label = host.label();
         String node = SUBDOMAIN.matcher(label).matches()
                 ? label

@@ -48,9 +48,9 @@ record LiveComparison(Supplier<AdoptionState> members, Adoption.OldServerReader 
             List<Match> matches = after.pods().stream()
                     .map(pod -> match(pod, before, after, reading.get()))
                     .toList();
-            Optional<String> difference = after.differing()
-                    .or(() -> difference(matches, after, reading.get()))
-                    .filter(_ -> after.allFollow());
+            Optional<String> difference = after.allFollow()
+                    ? after.differing().or(() -> difference(matches, after, reading.get()))
+                    : Optional.empty();
             if (difference.isEmpty() && matches.stream().allMatch(Match.SAME::equals)) {
                 return new Result(Verdict.SAME, agreement(reading.get()));
             }

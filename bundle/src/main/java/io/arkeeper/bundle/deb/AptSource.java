@@ -21,29 +21,14 @@ import java.util.stream.Stream;
  * <p>apt runs on a state directory of its own, so it needs no root, changes nothing on the machine, and can fetch for
  * another suite or processor than the machine's. Proxies and credentials are the machine's. apt's checks are not
  * trusted: {@link DebDirectory} repeats them.
+ *
+ * @param directory the DebDirectory to fill
+ * @param suite e.g. {@code trixie}; its updates and security suites are used as well
+ * @param mirror replaces the mirror of the machine's sources; the security suite is looked for beside it
  */
-public final class AptSource {
+public record AptSource(Path directory, Path keyring, String suite, String architecture, Optional<String> mirror) {
 
     private static final long TIMEOUT_MINUTES = 10; // a first update over a slow line
-
-    private final Path directory;
-    private final Path keyring;
-    private final String suite;
-    private final String architecture;
-    private final Optional<String> mirror;
-
-    /**
-     * @param directory the DebDirectory to fill
-     * @param suite e.g. {@code trixie}; its updates and security suites are used as well
-     * @param mirror replaces the mirror of the machine's sources; the security suite is looked for beside it
-     */
-    public AptSource(Path directory, Path keyring, String suite, String architecture, Optional<String> mirror) {
-        this.directory = directory;
-        this.keyring = keyring;
-        this.suite = suite;
-        this.architecture = architecture;
-        this.mirror = mirror;
-    }
 
     /** Fetches the signed indexes of the suites and replaces existing ones. */
     public void update() throws IOException {

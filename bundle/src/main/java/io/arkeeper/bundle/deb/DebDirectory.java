@@ -30,17 +30,9 @@ import org.apache.commons.compress.compressors.CompressorStreamFactory;
  * source of the files does not matter. Index files have the names apt gives them in its lists directory; a copy of such
  * a directory with the packages beside them is all an offline build needs.
  */
-public final class DebDirectory {
+public record DebDirectory(Path directory, Keyring keyring) {
 
     private static final String IN_RELEASE = "InRelease";
-
-    private final Path directory;
-    private final Keyring keyring;
-
-    public DebDirectory(Path directory, Keyring keyring) {
-        this.directory = directory;
-        this.keyring = keyring;
-    }
 
     /**
      * The newest version of each package in any of the indexes, in the requested order.

@@ -16,15 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A given base image from an OCI layout in a tar. Its layers are copied byte for byte. */
-final class BaseImage {
-
-    private final Path file;
-    private final Platform platform;
-
-    BaseImage(Path file, Platform platform) {
-        this.file = file;
-        this.platform = platform;
-    }
+record BaseImage(Path file, Platform platform) {
 
     /** The base's layers, which are copied to {@code blobs}. */
     List<Layer> layers(BlobDirectory blobs) throws IOException {

@@ -22,17 +22,9 @@ import java.util.stream.Stream;
  *
  * <p>Every build holds a shared lock while it uses the cache. Nothing is deleted while a build holds it.
  */
-public final class BuildCache {
+public record BuildCache(Path directory, InstantSource clock) {
 
     private static final List<String> PRUNED = List.of("blobs", "runtime", "command");
-
-    private final Path directory;
-    private final InstantSource clock;
-
-    public BuildCache(Path directory, InstantSource clock) {
-        this.directory = directory;
-        this.clock = clock;
-    }
 
     /**
      * The limits of the cache.

@@ -17,15 +17,7 @@ import java.util.Optional;
  *
  * <p>A record under the key names the blob, whose digest is verified before use.
  */
-final class LayerCache {
-
-    private final Path notes;
-    private final BlobDirectory blobs;
-
-    LayerCache(Path notes, BlobDirectory blobs) {
-        this.notes = notes;
-        this.blobs = blobs;
-    }
+record LayerCache(Path notes, BlobDirectory blobs) {
 
     /** Builds a layer that is not in the cache. */
     @FunctionalInterface

@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The member's layer: Arkeeper's jars, and the argument files that start a member or a client with them. */
-final class MemberFiles {
+/**
+ * The member's layer: Arkeeper's jars, and the argument files that start a member or a client with them.
+ *
+ * @param aot whether a layer with an AOT cache follows
+ */
+record MemberFiles(MemberDistribution distribution, boolean aot) {
 
     /** Where the member is installed; ZooKeeper's jars are linked in, so that the class path has one folder. */
     static final String HOME = "/opt/arkeeper";
@@ -25,15 +29,6 @@ final class MemberFiles {
             "-XX:-UsePerfData",
             "--enable-native-access=ALL-UNNAMED",
             "-Dfile.encoding=UTF-8");
-
-    private final MemberDistribution distribution;
-    private final boolean aot;
-
-    /** @param aot whether a layer with an AOT cache follows */
-    MemberFiles(MemberDistribution distribution, boolean aot) {
-        this.distribution = distribution;
-        this.aot = aot;
-    }
 
     FileTree tree() {
         FileTree tree = new FileTree();

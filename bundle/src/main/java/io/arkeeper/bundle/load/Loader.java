@@ -15,24 +15,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Loads the image into a container runtime, or copies it to the directory from which a runtime imports it. */
-public final class Loader {
+/**
+ * Loads the image into a container runtime, or copies it to the directory from which a runtime imports it.
+ *
+ * @param platform the platform of this machine
+ */
+public record Loader(Machine machine, Platform platform, BundleWriter.Space space) {
 
     private static final String NAMESPACE = "k8s.io"; // the one that Kubernetes uses
 
     /** Marks the image as pinned, so that the kubelet keeps it when it removes unused images from a full disk. */
     private static final String PINNED = "io.cri-containerd.pinned=pinned";
-
-    private final Machine machine;
-    private final Platform platform;
-    private final BundleWriter.Space space;
-
-    /** @param platform the platform of this machine */
-    public Loader(Machine machine, Platform platform, BundleWriter.Space space) {
-        this.machine = machine;
-        this.platform = platform;
-        this.space = space;
-    }
 
     /**
      * The target; absent values are detected or use the defaults.

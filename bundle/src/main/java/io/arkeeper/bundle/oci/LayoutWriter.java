@@ -29,8 +29,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
  *
  * <p>The small documents come first, so that a reader of the stream knows what follows. Every blob is hashed while it
  * is written, and the file gets its name only when it is complete.
+ *
+ * @param modified the time of every entry: the same content gives the same file
  */
-public final class LayoutWriter {
+public record LayoutWriter(BlobSource blobs, Instant modified) {
 
     /** The annotation for the tag, as defined by the OCI layout. */
     public static final String REF_NAME = "org.opencontainers.image.ref.name";
@@ -40,15 +42,6 @@ public final class LayoutWriter {
     private static final String OCI_LAYOUT = "{\"imageLayoutVersion\":\"1.0.0\"}";
 
     private static final long LARGE = 1 << 20; // bytes; documents are smaller
-
-    private final BlobSource blobs;
-    private final Instant modified;
-
-    /** @param modified the time of every entry: the same content gives the same file */
-    public LayoutWriter(BlobSource blobs, Instant modified) {
-        this.blobs = blobs;
-        this.modified = modified;
-    }
 
     /** The descriptor with the annotations that name it. */
     public static Descriptor named(Descriptor descriptor, ImageName name) {

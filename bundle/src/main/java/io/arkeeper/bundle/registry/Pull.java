@@ -15,17 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Fetches an image from a registry into a directory, and verifies all digests. */
-public final class Pull {
-
-    private final Registry registry;
-    private final String repository;
-    private final BlobDirectory blobs;
-
-    public Pull(Registry registry, String repository, BlobDirectory blobs) {
-        this.registry = registry;
-        this.repository = repository;
-        this.blobs = blobs;
-    }
+public record Pull(Registry registry, String repository, BlobDirectory blobs) {
 
     /**
      * Fetches the image under a tag or a digest.

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * <p>{@code HEAD} gets the reply of {@code GET}; the server leaves out the body.
  */
-final class DistributionApi {
+record DistributionApi(RegistryCatalog catalog, TokenCheck tokenCheck) {
 
     private static final String NAME = "(?<name>[a-z0-9]+(?:[._/-]+[a-z0-9]+)*)";
     private static final Pattern MANIFEST = Pattern.compile("/v2/" + NAME + "/manifests/(?<reference>[^/]+)");
@@ -29,14 +29,6 @@ final class DistributionApi {
     private static final Pattern REFERRERS = Pattern.compile("/v2/" + NAME + "/referrers/(?<reference>[^/]+)");
     private static final Pattern RANGE = Pattern.compile("bytes=(?<first>[0-9]{0,18})-(?<last>[0-9]{0,18})");
     private static final String DIGEST = "Docker-Content-Digest";
-
-    private final RegistryCatalog catalog;
-    private final TokenCheck tokenCheck;
-
-    DistributionApi(RegistryCatalog catalog, TokenCheck tokenCheck) {
-        this.catalog = catalog;
-        this.tokenCheck = tokenCheck;
-    }
 
     /**
      * One request.

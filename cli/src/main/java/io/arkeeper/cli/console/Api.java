@@ -27,18 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The requests for data: each calls one operation, and answers with its record. */
-final class Api {
+record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener listener) {
     private static final int CHANGES = 100; // on one page
-
-    private final ConsoleServer.Settings settings;
-    private final RenewedEnsemble renewed;
-    private final Listener listener;
-
-    Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener listener) {
-        this.settings = settings;
-        this.renewed = renewed;
-        this.listener = listener;
-    }
 
     Map<String, Object> answer(Request request, JsonLines progress) throws IOException, InterruptedException {
         return switch (request.method()) {

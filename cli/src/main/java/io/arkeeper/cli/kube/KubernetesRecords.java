@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the objects, events, logs and Secrets of a release from the API server. */
-final class KubernetesRecords implements EnsembleRecords {
+record KubernetesRecords(Connection connection, ReleaseName name) implements EnsembleRecords {
     private static final List<ApiResource> KINDS = List.of(
             ApiResource.STATEFUL_SETS,
             ApiResource.PODS,
@@ -46,14 +46,6 @@ final class KubernetesRecords implements EnsembleRecords {
 
     /** Helm quotes the objects and values that it failed at, after its own words. */
     private static final Pattern QUOTED_BY_HELM = Pattern.compile("(?:\\w+ \"[-a-z0-9]+\" failed)?+[^\"'{\\[]*+(.+)");
-
-    private final Connection connection;
-    private final ReleaseName name;
-
-    KubernetesRecords(Connection connection, ReleaseName name) {
-        this.connection = connection;
-        this.name = name;
-    }
 
     @Override
     public Map<String, String> versions() {

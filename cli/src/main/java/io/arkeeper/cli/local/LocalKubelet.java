@@ -22,30 +22,17 @@ import java.util.stream.Stream;
  * Turns a pod of the manifest into a process of this machine: volumes become directories, mount paths are replaced by
  * them, and the container's environment is the process' whole environment.
  */
-final class LocalKubelet implements PodRunner.Launcher {
+record LocalKubelet(
+        RenderedRelease release,
+        MemberDistribution distribution,
+        InstanceDirectory directory,
+        PodNetwork network,
+        Function<String, String> addressOf)
+        implements PodRunner.Launcher {
 
     private static final String BIND_ADDRESS = "ARKEEPER_BIND_ADDRESS";
     private static final String TEMPORARY = "/tmp";
     private static final List<String> LOCALE = List.of("LC_ALL", "LC_CTYPE", "LANG");
-
-    private final RenderedRelease release;
-    private final MemberDistribution distribution;
-    private final InstanceDirectory directory;
-    private final PodNetwork network;
-    private final Function<String, String> addressOf;
-
-    LocalKubelet(
-            RenderedRelease release,
-            MemberDistribution distribution,
-            InstanceDirectory directory,
-            PodNetwork network,
-            Function<String, String> addressOf) {
-        this.release = release;
-        this.distribution = distribution;
-        this.directory = directory;
-        this.network = network;
-        this.addressOf = addressOf;
-    }
 
     @Override
     public Process launch(String pod, boolean newPod) throws IOException {

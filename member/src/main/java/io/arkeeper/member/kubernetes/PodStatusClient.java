@@ -15,16 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Reads and sets the {@code Ready} condition of pods with one permission: {@code patch} on {@code pods/status}. */
-public final class PodStatusClient implements PodReadiness {
-    private final ApiServer api;
-    private final String namespace;
-    private final InstantSource clock;
-
-    public PodStatusClient(ApiServer api, String namespace, InstantSource clock) {
-        this.api = api;
-        this.namespace = namespace;
-        this.clock = clock;
-    }
+public record PodStatusClient(ApiServer api, String namespace, InstantSource clock) implements PodReadiness {
 
     /** An empty patch changes nothing and returns the pod. */
     @Override

@@ -12,19 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the cluster IP of a Service of the member's own release from Kubernetes' API. */
-public final class ServiceReader implements Supplier<Optional<InetAddress>> {
+public record ServiceReader(ApiServer api, String namespace, String service)
+        implements Supplier<Optional<InetAddress>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceReader.class);
-
-    private final ApiServer api;
-    private final String namespace;
-    private final String service;
-
-    public ServiceReader(ApiServer api, String namespace, String service) {
-        this.api = api;
-        this.namespace = namespace;
-        this.service = service;
-    }
 
     /** Empty without a token, the permission, the Service or a cluster IP. Takes a few seconds at most. */
     @Override

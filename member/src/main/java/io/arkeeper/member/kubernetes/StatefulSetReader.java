@@ -9,15 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Reads the {@code replicas} of a StatefulSet of the member's own release from Kubernetes' API. */
-public final class StatefulSetReader implements Function<String, Scale> {
-
-    private final ApiServer api;
-    private final String namespace;
-
-    public StatefulSetReader(ApiServer api, String namespace) {
-        this.api = api;
-        this.namespace = namespace;
-    }
+public record StatefulSetReader(ApiServer api, String namespace) implements Function<String, Scale> {
 
     static String path(String namespace, String statefulSet) {
         return "/apis/apps/v1/namespaces/%s/statefulsets/%s".formatted(namespace, statefulSet);

@@ -21,7 +21,7 @@ import java.util.Set;
  *
  * <p>The server knows all fields that never change, quotas, and the cluster's own admission rules.
  */
-public final class UpgradeDryRun {
+public record UpgradeDryRun(Cluster cluster, String namespace) {
 
     private static final String DRY_RUN = "?dryRun=All";
 
@@ -32,14 +32,6 @@ public final class UpgradeDryRun {
 
     private static final int NOT_FOUND =
             404; // a kind that the cluster does not know, at which Helm stops before any change
-
-    private final Cluster cluster;
-    private final String namespace;
-
-    public UpgradeDryRun(Cluster cluster, String namespace) {
-        this.cluster = cluster;
-        this.namespace = namespace;
-    }
 
     /**
      * The refusals, one sentence each.

@@ -17,20 +17,12 @@ import java.util.OptionalInt;
  * Tests a write with an ephemeral znode, which is deleted with its session. If the write is acknowledged, a majority
  * has stored it.
  */
-public final class WriteCheck {
+public record WriteCheck(Cluster cluster, String namespace) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final List<String> CLIENT = List.of("/opt/zookeeper/bin/zkCli.sh", "create", "-e");
 
     private static final int UNKNOWN_PATH = 404;
-
-    private final Cluster cluster;
-    private final String namespace;
-
-    public WriteCheck(Cluster cluster, String namespace) {
-        this.cluster = cluster;
-        this.namespace = namespace;
-    }
 
     /**
      * Whether a write was acknowledged. The member itself makes it, because a member may write whatever the ACLs are.

@@ -15,15 +15,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /** Turns errors of the API server, and of the connection to it, into sentences. */
-final class ApiErrors {
-
-    private final String context;
-    private final String server;
-
-    ApiErrors(String context, String server) {
-        this.context = context;
-        this.server = server;
-    }
+record ApiErrors(String context, String server) {
 
     /** For an answer that reports an error. */
     ClusterFailure answered(int code, String body) {

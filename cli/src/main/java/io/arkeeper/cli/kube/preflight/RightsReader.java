@@ -17,18 +17,10 @@ import java.util.concurrent.CompletableFuture;
  * <p>One request lists nearly all permissions. The API server may leave some out, so permissions that are not in the list are
  * checked one by one.
  */
-final class RightsReader {
+record RightsReader(Cluster cluster, String namespace) {
 
     private static final String AUTHORIZATION = "authorization.k8s.io/v1";
     private static final String PATH = "/apis/" + AUTHORIZATION + "/";
-
-    private final Cluster cluster;
-    private final String namespace;
-
-    RightsReader(Cluster cluster, String namespace) {
-        this.cluster = cluster;
-        this.namespace = namespace;
-    }
 
     List<Right> missing(List<Right> needed) {
         List<Tree> rules = rules();

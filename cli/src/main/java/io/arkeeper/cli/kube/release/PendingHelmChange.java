@@ -10,8 +10,11 @@ import java.util.function.Supplier;
 /**
  * Waits for a change of a release that started a moment ago: another user may have started it, so it must not be
  * undone.
+ *
+ * @param onWait is called once, with the change that this waits for
  */
-public final class PendingHelmChange {
+public record PendingHelmChange(
+        Supplier<Optional<HelmRelease>> release, InstantSource clock, Pause pause, Consumer<HelmRelease> onWait) {
 
     // usually one or two: a change does not wait for pods
     static final Duration CHANGE_DURATION = Duration.ofSeconds(10);
@@ -19,23 +22,9 @@ public final class PendingHelmChange {
     static final Duration CLOCKS_DIFFER = Duration.ofMinutes(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    private final Supplier<Optional<HelmRelease>> release;
-    private final InstantSource clock;
-    private final Pause pause;
-    private final Consumer<HelmRelease> onWait;
-
     /** Waits for a duration. */
     public interface Pause {
         void of(Duration duration) throws InterruptedException;
-    }
-
-    /** @param onWait is called once, with the change that this waits for */
-    public PendingHelmChange(
-            Supplier<Optional<HelmRelease>> release, InstantSource clock, Pause pause, Consumer<HelmRelease> onWait) {
-        this.release = release;
-        this.clock = clock;
-        this.pause = pause;
-        this.onWait = onWait;
     }
 
     /** The release after other changes have finished. If it is still pending, a change was interrupted. */

@@ -44,25 +44,12 @@ import java.util.stream.Stream;
 /**
  * Takes snapshots of one release. All requests run at the same time, because each is a round trip to the API server.
  */
-public final class EnsembleSnapshotReader {
+public record EnsembleSnapshotReader(
+        Cluster cluster, String context, String namespace, String name, InstantSource clock) {
 
     static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(5); // a node can be dead before Kubernetes knows
     private static final String PORT_FORWARD = "pods/portforward";
-
-    private final Cluster cluster;
-    private final String context;
-    private final String namespace;
-    private final String name;
-    private final InstantSource clock;
-
-    public EnsembleSnapshotReader(Cluster cluster, String context, String namespace, String name, InstantSource clock) {
-        this.cluster = cluster;
-        this.context = context;
-        this.namespace = namespace;
-        this.name = name;
-        this.clock = clock;
-    }
 
     /** A complete snapshot. */
     public EnsembleSnapshot read() {

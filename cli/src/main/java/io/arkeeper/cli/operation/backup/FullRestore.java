@@ -26,22 +26,11 @@ import java.util.stream.IntStream;
 /**
  * Replaces all data of an ensemble. One member, the source, replays the backup onto its volume. The others get the order
  * first, and only watch the source. So nothing changes before the source has its order, and no command is needed after.
+ *
+ * @param tasks that run in the source's pod
  */
-final class FullRestore {
+record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks, Listener listener) {
     private static final String RESTORE = "/restore";
-
-    private final BackupTasks tasks;
-    private final BackupMembers members;
-    private final MemberReport source;
-    private final Listener listener;
-
-    /** @param tasks that run in the source's pod */
-    FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks, Listener listener) {
-        this.members = members;
-        this.source = source;
-        this.tasks = tasks;
-        this.listener = listener;
-    }
 
     /** @throws CommandFailure where the members cannot be restored now */
     void requirePossible() {

@@ -34,18 +34,10 @@ import java.util.stream.Collectors;
  *
  *
  */
-public final class Drill {
+public record Drill(Ensemble ensemble, Listener listener) {
 
     private static final Duration STEADY_WRITES = Duration.ofMillis(500); // before and after the leader's loss
     private static final Wait WAIT = new Wait(DrillKeys.TIMEOUT, Duration.ofMillis(10));
-
-    private final Ensemble ensemble;
-    private final Listener listener;
-
-    public Drill(Ensemble ensemble, Listener listener) {
-        this.ensemble = ensemble;
-        this.listener = listener;
-    }
 
     public DrillResult run() throws InterruptedException {
         EnsembleState start = ensemble.state();

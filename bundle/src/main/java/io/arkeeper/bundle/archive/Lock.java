@@ -10,7 +10,6 @@ import io.arkeeper.core.json.Tree;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -87,8 +86,7 @@ public record Lock(
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.BAD_INPUT,
+            throw BundleFailure.badInput(
                     "%s: created is '%s', expected a time such as 2026-11-23T00:00:00Z; the file is damaged"
                             .formatted(place, text),
                     e);
@@ -139,9 +137,5 @@ public record Lock(
                 .put("digest", digest.toString())
                 .put("size", size)
                 .done();
-    }
-
-    Optional<LockedFile> file(String name) {
-        return files.stream().filter(one -> one.name().equals(name)).findFirst();
     }
 }

@@ -21,29 +21,14 @@ import java.util.stream.Stream;
  * <p>apt runs on a state directory of its own, so it needs no root, changes nothing on the machine, and can fetch for
  * another suite or processor than the machine's. Proxies and credentials are the machine's. apt's checks are not
  * trusted: {@link DebDirectory} repeats them.
+ *
+ * @param directory the DebDirectory to fill
+ * @param suite e.g. {@code trixie}; its updates and security suites are used as well
+ * @param mirror replaces the mirror of the machine's sources; the security suite is looked for beside it
  */
-public final class AptSource {
+public record AptSource(Path directory, Path keyring, String suite, String architecture, Optional<String> mirror) {
 
     private static final long TIMEOUT_MINUTES = 10; // a first update over a slow line
-
-    private final Path directory;
-    private final Path keyring;
-    private final String suite;
-    private final String architecture;
-    private final Optional<String> mirror;
-
-    /**
-     * @param directory the DebDirectory to fill
-     * @param suite e.g. {@code trixie}; its updates and security suites are used as well
-     * @param mirror replaces the mirror of the machine's sources; the security suite is looked for beside it
-     */
-    public AptSource(Path directory, Path keyring, String suite, String architecture, Optional<String> mirror) {
-        this.directory = directory;
-        this.keyring = keyring;
-        this.suite = suite;
-        this.architecture = architecture;
-        this.mirror = mirror;
-    }
 
     /** Fetches the signed indexes of the suites and replaces existing ones. */
     public void update() throws IOException {
@@ -128,8 +113,7 @@ public final class AptSource {
     private String machinesMirror() throws IOException {
         return find("/debian/?$")
                 .orElseThrow(
-                        () -> new BundleFailure(
-                                BundleFailure.Kind.ENVIRONMENT,
+                        () -> BundleFailure.environment(
                                 "apt's sources on this machine have no Debian mirror; give one with --debian-mirror, or packages with --debs"));
     }
 
@@ -173,11 +157,8 @@ public final class AptSource {
             String text = Files.readString(output, UTF_8);
             if (!finished || process.exitValue() != 0) {
                 process.destroyForcibly();
-                throw new BundleFailure(
-                        BundleFailure.Kind.ENVIRONMENT,
-                        "apt could not fetch packages of %s for %s: %s"
-                                .formatted(
-                                        suite, architecture, finished ? lastError(text) : "it did not finish in time"));
+                throw BundleFailure.environment("apt could not fetch packages of %s for %s: %s"
+                        .formatted(suite, architecture, finished ? lastError(text) : "it did not finish in time"));
             }
             return text;
         } catch (InterruptedException e) {
@@ -198,8 +179,7 @@ public final class AptSource {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new BundleFailure(
-                    BundleFailure.Kind.ENVIRONMENT,
+            throw BundleFailure.environment(
                     "apt-get cannot be run on this machine (%s); give a directory with packages by --debs"
                             .formatted(e.getMessage()),
                     e);

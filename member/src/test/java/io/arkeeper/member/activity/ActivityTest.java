@@ -3,6 +3,7 @@ package io.arkeeper.member.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.testing.GoldenJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -158,5 +159,30 @@ final class ActivityTest {
         pass(60);
         assertThat(Tree.strict(activity.last(Duration.ofSeconds(10))).trees("ended"))
                 .isEmpty();
+    }
+
+    @Test
+    void theAnswersKeepTheirJson() {
+        Caller solr = new Caller("10.0.0.7", Optional.of("sasl:solr"));
+        Holdings holdings = new Holdings(
+                3,
+                4,
+                5,
+                Optional.of(List.of(new Holdings.Holder(solr, -2, 6))),
+                List.of(new Holdings.Holder(caller(1), 1, 7)));
+        try (Activity serving = new Activity(now::get, () -> Optional.of(holdings))) {
+            serving.inbox().add(new Event.Answered(solr, -2, Optional.of("/a"), true, 8, 9));
+            serving.inbox().add(Event.Ended.of(-2, START.plusSeconds(1), true, List.of("/e")));
+            serving.inbox().add(Event.Ended.of(1, START.plusSeconds(2), false, List.of()));
+            pass(10);
+
+            GoldenJson.assertWritten(
+                    "member-activity", sorted(serving.last(Duration.ofMinutes(1))), sorted(hour().asMap()));
+            GoldenJson.assertWritten("member-activity-series", serving.series(), activity.series());
+        }
+    }
+
+    private static Map<String, Object> sorted(Map<String, Object> answer) {
+        return GoldenJson.sorted(answer, "", "clients", "paths");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.member.server.TreeInMemory;
+import io.arkeeper.testing.GoldenJson;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -58,5 +59,30 @@ final class DataRequestsTest {
 
         assertThatThrownBy(() -> member(true).deletion(Tree.strict(Map.of("path", "/a"))))
                 .hasMessageStartingWith("/a has more than 200000 znodes");
+    }
+
+    @Test
+    void theAnswersKeepTheirJson() throws Exception {
+        DataRequests leader = member(true);
+        tree.createChildren("/a/b", 2, 3);
+        Tree full = Tree.strict(Map.of("path", "/a", "text", "b", "most", 1));
+        Tree sparse = Tree.strict(Map.of("path", "/a/b1", "text", "x"));
+
+        GoldenJson.assertWritten(
+                "member-znode",
+                GoldenJson.sorted(leader.znode(sparse), "acl"),
+                GoldenJson.sorted(leader.znode(full), "acl"));
+        GoldenJson.assertWritten(
+                "member-children", GoldenJson.sorted(leader.children(full), "children"), leader.children(sparse));
+        GoldenJson.assertWritten(
+                "member-search", GoldenJson.sorted(leader.search(full), "matches"), leader.search(sparse));
+        GoldenJson.assertWritten(
+                "member-sizes",
+                GoldenJson.sorted(leader.sizes(full), "largestZnodes"),
+                GoldenJson.sorted(leader.sizes(sparse), "largestZnodes"));
+        GoldenJson.assertWritten(
+                "member-deletion",
+                GoldenJson.sorted(leader.deletion(full), ""),
+                GoldenJson.sorted(leader.deletion(sparse), ""));
     }
 }

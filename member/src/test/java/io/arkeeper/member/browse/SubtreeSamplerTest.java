@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.Subtree;
 import io.arkeeper.member.server.TreeInMemory;
+import io.arkeeper.testing.GoldenJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -127,5 +129,16 @@ final class SubtreeSamplerTest {
         assertThat(Tree.strict(history.between(hourAgo, end)).instant("from").orElseThrow())
                 .isBetween(hourAgo.minusSeconds(60), hourAgo.plusSeconds(60));
         assertThat(history.between(START, START.plusSeconds(60))).isEmpty();
+    }
+
+    @Test
+    void theAnswerKeepsItsJson() throws Exception {
+        Map<String, Object> withoutSamples = sampler.between(START, START);
+        tree.create("/a", 2000);
+        sampleAt(0);
+        tree.set("/a", 9000);
+        sampleAt(1);
+
+        GoldenJson.assertWritten("member-subtrees", sampler.between(START, now), withoutSamples);
     }
 }

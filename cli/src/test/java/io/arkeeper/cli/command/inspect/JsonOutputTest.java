@@ -13,11 +13,14 @@ import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.report.TlsReport;
+import io.arkeeper.testing.GoldenJson;
 import io.arkeeper.testing.JsonFields;
 import io.arkeeper.testing.ManualPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,12 @@ final class JsonOutputTest {
                 .isEqualTo(ManualPage.of("commands.md")
                         .section("### JSON of status")
                         .fields(0));
+        Map<String, Object> full = inCluster.asMap();
+        full.replace("remarks", List.of()); // other tests have these sentences
+        GoldenJson.assertWritten(
+                "command-status",
+                full,
+                new ClusterStatus(Snapshots.of(1).take()).report().asMap());
     }
 
     @Test

@@ -13,6 +13,8 @@ import io.arkeeper.cli.testing.HeardSentences;
 import io.arkeeper.cli.testing.NoEnsemble;
 import io.arkeeper.core.backup.PathDifference;
 import io.arkeeper.core.backup.PathDifferences;
+import io.arkeeper.core.backup.Verification;
+import io.arkeeper.testing.GoldenJson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -133,5 +136,30 @@ final class BackupTasksTest {
                         0x100000010L,
                         BackupList.After.GAP));
         assertThat(JSON.std.asString(list.toMap())).isEqualTo(json);
+    }
+
+    @Test
+    void aListKeepsItsJson() {
+        Instant from = Instant.parse("2026-03-01T10:00:00Z");
+        List<BackupList.Period> periods = Stream.of(BackupList.After.values())
+                .map(after -> new BackupList.Period(2, "a", from, 1, from.plusMillis(250), 0x100000010L, after))
+                .toList();
+        Optional<BackupList.FileCheck> check = Optional.of(new BackupList.FileCheck(true, List.of("a log")));
+
+        GoldenJson.assertWrittenAndRead(
+                "command-backup-list",
+                BackupList::toMap,
+                this::list,
+                new BackupList("s3://b", periods, Optional.of(new Verification(from, true)), check, List.of()),
+                new BackupList("s3://b", List.of(), Optional.empty(), Optional.empty(), List.of()));
+    }
+
+    private BackupList list(Map<?, ?> result) {
+        try {
+            String json = JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(result);
+            return BackupList.read(tasks(new HeardSentences(), "RESULT " + json), false);
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
     }
 }

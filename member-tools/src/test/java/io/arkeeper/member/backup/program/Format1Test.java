@@ -12,6 +12,7 @@ import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.Replay;
 import io.arkeeper.member.backup.store.FolderStore;
 import io.arkeeper.member.server.files.ReplayedTree;
+import io.arkeeper.testing.GoldenJson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -117,5 +118,18 @@ final class Format1Test {
         assertThat(verify(KEY)).matches("DAMAGED .* transactions after 0x\\w+ are missing .*");
         Files.createDirectory(copy.resolve("v2"));
         assertThat(verify(KEY)).startsWith("REFUSED").contains("format 2, expected 1");
+    }
+
+    @Test
+    void itsListKeepsItsJson() throws Exception {
+        Map<String, Object> whole = list();
+        Files.delete(files.get(2));
+
+        GoldenJson.assertWritten("program-list", list(), whole);
+    }
+
+    private Map<String, Object> list() throws Exception {
+        String result = run(Map.of("task", "list", "keys", List.of(KEY), "now", "2027-01-01T00:00:00Z"));
+        return JSON.std.mapFrom(result.replace("RESULT ", "").replace(copy.toString(), "/backup"));
     }
 }

@@ -1,0 +1,94 @@
+package io.arkeeper.cli.operation.data;
+
+import static io.arkeeper.testing.GoldenJson.assertWritten;
+import static io.arkeeper.testing.GoldenJson.assertWrittenAndRead;
+import static java.util.Optional.empty;
+
+import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.Subtree;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What the command reads of the members' answers below {@code /data}, and what the console's pages get. */
+final class DataJsonTest {
+
+    private static final Instant CREATED = Instant.parse("2026-11-23T09:00:00Z");
+    private static final Instant MODIFIED = Instant.parse("2026-11-23T09:01:00.250Z");
+    private static final Znode EMPTY = new Znode("/a", "", 0, 0, CREATED, CREATED, "0x0", "0x0", 0, empty(), List.of());
+    private static final Subtree GROWN = new Subtree("/a/b", 3, 4, Optional.of(1L), Optional.of(-2L));
+    private static final Subtree UNCHANGED = new Subtree("/a/c", 5, 6);
+
+    /** The command knows the path from its request. */
+    private static Tree answer(Map<?, ?> json) {
+        Map<Object, Object> fields = new LinkedHashMap<>(json);
+        fields.put("path", "/a");
+        return Tree.strict(fields);
+    }
+
+    @Test
+    void znode() {
+        List<Znode.Grant> acl = List.of(new Znode.Grant("digest", "jane:x", "cdrwa"));
+
+        assertWrittenAndRead(
+                "console-znode",
+                Znode::asMap,
+                json -> Znode.from("/a", answer(json).requiredText("data"), answer(json)),
+                new Znode("/a", "AQI=", 2, 3, CREATED, MODIFIED, "0x4", "0x5", 6, Optional.of("0x7"), acl),
+                EMPTY);
+    }
+
+    @Test
+    void children() {
+        assertWrittenAndRead(
+                "console-children",
+                ChildrenPage::asMap,
+                json -> ChildrenPage.from("/a", answer(json)),
+                new ChildrenPage("/a", 300, List.of(new ChildrenPage.Child("b", 1, 2, true)), Optional.of("c")),
+                new ChildrenPage("/a", 0, List.of(), empty()));
+    }
+
+    @Test
+    void deletion() {
+        assertWrittenAndRead(
+                "console-deletion",
+                Deletion::asMap,
+                json -> Deletion.from("/a", answer(json)),
+                new Deletion("/a", 2, 1, List.of("/a", "/a/b"), true, "ff"),
+                new Deletion("/a", 0, 0, List.of(), false, ""));
+        assertWritten("console-deleted", new Deleted("/a", 2, true).asMap(), new Deleted("/a", 0, false).asMap());
+    }
+
+    @Test
+    void subtrees() {
+        assertWrittenAndRead(
+                "subtrees",
+                Subtrees::asMap,
+                json -> Subtrees.from(answer(json)),
+                new Subtrees(Optional.of(CREATED), Optional.of(MODIFIED), List.of(UNCHANGED), List.of(GROWN)),
+                new Subtrees(empty(), empty(), List.of(), List.of()));
+    }
+
+    @Test
+    void walks() {
+        List<ZnodeSize> znodes = List.of(new ZnodeSize("/a/b", 7));
+
+        assertWritten(
+                "console-search",
+                new SearchResult(znodes, 8, true).asMap(),
+                new SearchResult(List.of(), 0, false).asMap());
+        assertWritten(
+                "console-sizes",
+                new Sizes("/a", 8, 9, List.of(UNCHANGED), znodes).asMap(),
+                new Sizes("/a", 1, 0, List.of(), List.of()).asMap());
+    }
+
+    @Test
+    void write() {
+        assertWritten(
+                "console-write", new WriteResult.Conflict(EMPTY).asMap(), new WriteResult.Written("/a", 4).asMap());
+    }
+}

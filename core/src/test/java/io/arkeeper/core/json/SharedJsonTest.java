@@ -1,0 +1,310 @@
+package io.arkeeper.core.json;
+
+import static io.arkeeper.testing.GoldenJson.assertWrittenAndRead;
+import static io.arkeeper.testing.GoldenJson.sorted;
+import static java.util.Optional.empty;
+
+import io.arkeeper.core.Cause;
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Role;
+import io.arkeeper.core.ServerRole;
+import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.adopt.OldCredentials;
+import io.arkeeper.core.adopt.OldServers;
+import io.arkeeper.core.backup.PathDifference;
+import io.arkeeper.core.backup.PathDifferences;
+import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.history.DeletionCause;
+import io.arkeeper.core.history.Gap;
+import io.arkeeper.core.history.Incident;
+import io.arkeeper.core.history.ListedIncident;
+import io.arkeeper.core.history.Operation;
+import io.arkeeper.core.history.PastContent;
+import io.arkeeper.core.history.PastDifference;
+import io.arkeeper.core.history.PastZnode;
+import io.arkeeper.core.history.RecordedClient;
+import io.arkeeper.core.history.RestorePoint;
+import io.arkeeper.core.history.UndoEffect;
+import io.arkeeper.core.history.UndoOffer;
+import io.arkeeper.core.history.ZnodeChange;
+import io.arkeeper.core.history.ZnodeChanges;
+import io.arkeeper.core.report.AdoptionPhase;
+import io.arkeeper.core.report.AdoptionReport;
+import io.arkeeper.core.report.ApplyFailure;
+import io.arkeeper.core.report.AuthReport;
+import io.arkeeper.core.report.BackupReport;
+import io.arkeeper.core.report.Coverage;
+import io.arkeeper.core.report.DiskUsage;
+import io.arkeeper.core.report.EnsembleReport;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.MembershipView;
+import io.arkeeper.core.report.OldEnsembleReport;
+import io.arkeeper.core.report.OldState;
+import io.arkeeper.core.report.PresentData;
+import io.arkeeper.core.report.SwitchOrder;
+import io.arkeeper.core.report.TlsReport;
+import io.arkeeper.core.report.VolumeReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The reports and orders that members and commands exchange. The values of a full case differ from each other and from
+ * the defaults, so that two exchanged fields show.
+ */
+final class SharedJsonTest {
+
+    private static final Position FIRST = new Position(0x100000003L, at(1));
+    private static final Position LAST = new Position(0x200000009L, at(2).plusMillis(250));
+    private static final SwitchOrder SWITCH =
+            new SwitchOrder(0x500000002L, 6, new EnsembleId("00000000000000f3"), Coverage.UNVERIFIED);
+    private static final Gap BEHIND = new Gap(Gap.Kind.BEHIND, Optional.of(LAST), empty(), "the backup ends there");
+    private static final PastContent CONTENT = new PastContent(
+            "/a", FIRST, Optional.of(new PastZnode("AQI=", "world:anyone:r", "persistent")), Optional.of(BEHIND));
+    private static final PastContent NO_CONTENT = new PastContent("/a", LAST, empty(), empty());
+
+    private static Instant at(int minute) {
+        return Instant.parse("2026-11-23T09:00:00Z").plusSeconds(60L * minute);
+    }
+
+    @Test
+    void memberReport() {
+        MemberReport full = new MemberReport(
+                "zk-0",
+                Optional.of(new MemberIdentity("prod", "zk", 0, Role.VOTER)),
+                1,
+                Optional.of("0.3.0"),
+                Optional.of("3.9.5"),
+                Optional.of(123L),
+                Optional.of(8081),
+                Optional.of(at(3)),
+                Optional.of(at(4)),
+                "BROKEN",
+                false,
+                Optional.of(Cause.TRANSACTION_FAILED),
+                "cannot apply",
+                ServerRole.FOLLOWER,
+                Optional.of(3),
+                Optional.of(7L),
+                Optional.of("0x700000003"),
+                Optional.of("0x700000002"),
+                Optional.of(2L),
+                Optional.of(5_000_000_000L),
+                Optional.of(9),
+                true,
+                Optional.of("00000000000000f1"),
+                Optional.of("00000000000000f2"),
+                Optional.of(EnsembleConfig.parse(0x100000000L, "server.1=zk-0.b:2888:3888:participant;0.0.0.0:2181")),
+                new VolumeReport(
+                        Optional.of("DATA"), "/data", Optional.of(new DiskUsage(300, 400, 3, 4)), Optional.of("full")),
+                Optional.of(new BackupReport(
+                        "s3://b",
+                        Optional.of(FIRST),
+                        Duration.ofMillis(1500),
+                        Optional.of(at(5)),
+                        Optional.of(at(6)),
+                        Optional.of("no bucket"),
+                        Optional.of("a digest differs"),
+                        Optional.of("denied"),
+                        List.of("the clock jumped"))),
+                Optional.of(new TlsReport(true, false, true, 2281, "1f", at(7), 2, Optional.of("expires"))),
+                new AuthReport(true, false, true, Optional.of("another key")),
+                Optional.of(new AdoptionReport(
+                        AdoptionPhase.HELD,
+                        new OldEnsembleReport(
+                                Map.of(10L, OldState.LEADING, 2L, OldState.STOPPED),
+                                Set.of(10L, 2L),
+                                Optional.of(10L),
+                                Optional.of(12L),
+                                Coverage.VERIFIED,
+                                Optional.of("no login")),
+                        Optional.of(SWITCH))),
+                Optional.of(new ApplyFailure(at(8), List.of(0x700000004L, 0x700000005L), "java.lang.Error")),
+                List.of("10.0.0.2"));
+        MemberReport sparse = new MemberReport(
+                "zk-1",
+                empty(),
+                2,
+                empty(),
+                empty(),
+                empty(),
+                empty(),
+                empty(),
+                empty(),
+                "SERVING",
+                true,
+                empty(),
+                "",
+                ServerRole.NONE,
+                empty(),
+                empty(),
+                empty(),
+                empty(),
+                empty(),
+                empty(),
+                empty(),
+                false,
+                empty(),
+                empty(),
+                empty(),
+                new VolumeReport(empty(), "", empty(), empty()),
+                Optional.of(BackupReport.unknown("s3://b")),
+                empty(),
+                new AuthReport(false, true, false, empty()),
+                Optional.of(new AdoptionReport(AdoptionPhase.WAITING, OldEnsembleReport.UNSEEN, empty())),
+                empty(),
+                List.of());
+
+        assertWrittenAndRead("member-report", MemberReport::toMap, MemberReport::fromMap, full, sparse);
+    }
+
+    @Test
+    void ensembleReport() {
+        assertWrittenAndRead(
+                "ensemble-report",
+                EnsembleReport::toMap,
+                EnsembleReport::fromMap,
+                new EnsembleReport(
+                        Optional.of("zk-0"),
+                        Optional.of("0x2"),
+                        List.of("zk-0"),
+                        List.of("zk-observer-0"),
+                        Optional.of(new MembershipView("wait", "waiting", "wants 3")),
+                        Optional.of(Map.of("zk-0", "SYNCED")),
+                        Optional.of(new EnsembleReport.LastChange("remove", "zk-1", "it leaves", "0x1", at(1)))),
+                new EnsembleReport(empty(), empty(), List.of(), List.of(), empty(), empty(), empty()));
+    }
+
+    @Test
+    void applyFailure() {
+        assertWrittenAndRead(
+                "apply-failure",
+                ApplyFailure::toMap,
+                ApplyFailure::fromMap,
+                new ApplyFailure(at(1), List.of(0x700000004L), "java.lang.Error"),
+                new ApplyFailure(at(1), List.of(), "?"));
+    }
+
+    @Test
+    void followOrder() {
+        OldServers servers = OldServers.parse("1=zk1:2888:3888");
+        OldCredentials credentials = new OldCredentials(
+                Optional.of(new OldCredentials.Tls(
+                        new OldCredentials.Store("AQ==", "one"), new OldCredentials.Store("Ag==", "two"), true)),
+                Optional.of(new OldCredentials.Login("peer", "three")));
+
+        assertWrittenAndRead(
+                "adopt-follow",
+                order -> sorted(order.toMap(), "tls", "keys", "trust", "login"),
+                json -> FollowOrder.from(Tree.strict(json)),
+                new FollowOrder(servers, credentials, Map.of("zk1", "10.0.0.1"), List.of("zk1")),
+                new FollowOrder(servers, OldCredentials.NONE, Map.of()));
+    }
+
+    @Test
+    void switchOrder() {
+        assertWrittenAndRead(
+                "adopt-switch",
+                SwitchOrder::toMap,
+                json -> SwitchOrder.from(Tree.strict(json)),
+                SWITCH,
+                new SwitchOrder(-1, 0, SWITCH.ensemble(), Coverage.UNKNOWN));
+    }
+
+    @Test
+    void presentData() {
+        assertWrittenAndRead(
+                "program-present",
+                PresentData::toMap,
+                json -> PresentData.from(Tree.strict(json)),
+                new PresentData("f1", LAST.zxid(), Optional.of(8L), 3, Optional.of(at(1)), Duration.ofMillis(-40)),
+                new PresentData("f1", 0, empty(), -1, empty(), Duration.ZERO));
+    }
+
+    @Test
+    void pathDifferences() {
+        assertWrittenAndRead(
+                "program-differences",
+                part -> sorted(part.toMap(), "", "listed"),
+                PathDifferences::from,
+                new PathDifferences(List.of(new PathDifference(PathDifference.Kind.TOO_LARGE, "/a", "too large")), 3),
+                new PathDifferences(List.of(), 0));
+    }
+
+    @Test
+    void pastContent() {
+        assertWrittenAndRead(
+                "program-content",
+                PastContent::asMap,
+                json -> PastContent.from(Tree.of("the result", json)),
+                CONTENT,
+                NO_CONTENT);
+    }
+
+    @Test
+    void pastDifference() {
+        List<PastDifference.Entry> entries = Stream.of(Operation.values())
+                .map(operation -> new PastDifference.Entry("/a/b", operation))
+                .toList();
+
+        assertWrittenAndRead(
+                "program-difference",
+                PastDifference::asMap,
+                json -> PastDifference.from(Tree.of("the result", json)),
+                new PastDifference(CONTENT, NO_CONTENT, entries, 4),
+                new PastDifference(NO_CONTENT, NO_CONTENT, List.of(), 0));
+    }
+
+    @Test
+    void znodeChanges() {
+        ZnodeChange.Author client = new ZnodeChange.Author(
+                0x8100000000000001L, Optional.of(new RecordedClient("10.0.0.7", Optional.of("sasl:solr"))), at(0));
+        ZnodeChange.Author leader = new ZnodeChange.Author(0, empty(), FIRST.time());
+        List<ZnodeChange> changes = Stream.of(DeletionCause.values())
+                .map(cause -> new ZnodeChange(
+                        "/a/b",
+                        2,
+                        LAST,
+                        0x200000008L,
+                        Operation.DELETE,
+                        Optional.of(cause),
+                        Optional.of("ttl"),
+                        Optional.of(11),
+                        Optional.of("world:anyone:r"),
+                        client,
+                        Optional.of(new ZnodeChange.Undo(0x200000007L, 12))))
+                .toList();
+        ZnodeChange plain = new ZnodeChange(
+                "/a", 1, FIRST, -1, Operation.CREATE, empty(), empty(), empty(), empty(), leader, empty());
+        Incident other = new Incident(new RestorePoint("/", 1, 2), false, 1, FIRST, FIRST, 0, List.of(leader), false);
+        UndoOffer offer = new UndoOffer(
+                Optional.of(LAST),
+                Stream.of(UndoEffect.Kind.values())
+                        .map(kind -> new UndoEffect(kind, 13, List.of("/a/c")))
+                        .toList(),
+                List.of(other),
+                14);
+        Incident incident =
+                new Incident(new RestorePoint("/a", 2, 0x100000002L), true, 15, FIRST, LAST, 16, List.of(client), true);
+        List<ListedIncident> incidents = List.of(
+                new ListedIncident(incident, List.of(0, 1), 17, Optional.of(offer)),
+                new ListedIncident(other, List.of(), 0, empty()));
+        List<Gap> gaps = List.of(
+                new Gap(Gap.Kind.MISSING, Optional.of(FIRST), Optional.of(LAST), "a file is missing"),
+                new Gap(Gap.Kind.RESTORE, empty(), Optional.of(FIRST), "a restore"));
+
+        assertWrittenAndRead(
+                "program-changes",
+                ZnodeChanges::toMap,
+                json -> ZnodeChanges.from(Tree.of("the result", json)),
+                new ZnodeChanges("/a", FIRST, LAST, changes, 18, Optional.of(incidents), gaps, 19, 20),
+                new ZnodeChanges("/a", FIRST, LAST, List.of(plain), 0, empty(), List.of(), 0, 1));
+    }
+}

@@ -1,5 +1,6 @@
 package io.arkeeper.core;
 
+import io.arkeeper.core.json.Labelled;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -7,7 +8,7 @@ import java.util.Optional;
  * Why a member does not serve clients, for programs: {@code cause} in {@code /api/v1/member}. The sentence beside it is
  * for people and may be reworded. Labels are never renamed or removed; {@code docs/troubleshoot.md} lists them.
  */
-public enum Cause {
+public enum Cause implements Labelled {
     /** It reads its volume or loads its database, and needs nothing from outside. */
     STARTING("starting"),
     /** A volume has too little free space to start. */
@@ -54,7 +55,7 @@ public enum Cause {
                 .findFirst();
     }
 
-    /** How it is written in JSON. */
+    @Override
     public String label() {
         return label;
     }

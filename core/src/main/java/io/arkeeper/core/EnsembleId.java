@@ -1,5 +1,7 @@
 package io.arkeeper.core;
 
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -10,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param value 16 hexadecimal digits, lower case
  */
-public record EnsembleId(String value) {
+public record EnsembleId(@Json(name = "ensemble") String value) implements JsonObject {
 
     private static final Pattern VALUE = Pattern.compile("[0-9a-f]{16}");
 

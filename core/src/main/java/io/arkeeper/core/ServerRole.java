@@ -1,10 +1,10 @@
 package io.arkeeper.core;
 
+import io.arkeeper.core.json.Labelled;
 import java.util.Arrays;
-import java.util.Locale;
 
 /** What a member's server does in the ensemble now. {@link Role} is what the configuration allows it to do. */
-public enum ServerRole {
+public enum ServerRole implements Labelled {
     LEADER,
     FOLLOWER,
     OBSERVER,
@@ -20,10 +20,5 @@ public enum ServerRole {
                 .filter(role -> role.label().equals(label))
                 .findFirst()
                 .orElse(UNKNOWN);
-    }
-
-    /** How it is written in JSON, metrics and tables. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.testing.FailingWatches;
 import io.arkeeper.member.testing.MemberProcess;
@@ -46,7 +47,7 @@ final class ApplyFailureIT {
     }
 
     private static MemberReport report(MemberProcess member) throws IOException, InterruptedException {
-        return MemberReport.fromMap(JSON.std.mapFrom(member.report()));
+        return Tree.strict(JSON.std.mapFrom(member.report())).as(MemberReport.class);
     }
 
     @BeforeEach

@@ -16,8 +16,8 @@ import io.arkeeper.cli.operation.history.UndoCommand;
 import io.arkeeper.cli.operation.top.Top;
 import io.arkeeper.cli.operation.top.TopReport;
 import io.arkeeper.core.Printable;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,28 +52,28 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
             case "/api/console" ->
                 new FieldWriter()
                         .put("name", ensemble.name().text())
-                        .putIfKnown("place", ensemble.place())
+                        .put("place", ensemble.place())
                         .put("writable", settings.writable())
                         .put("command", settings.command())
                         .put("options", ensemble.options())
                         .toMap();
             case "/api/status" -> status(ensemble);
-            case "/api/findings" -> ensemble.diagnose().asMap();
-            case "/api/series" -> operations.top().series().asMap();
-            case "/api/top" -> top(operations.top(), request).asMap();
+            case "/api/findings" -> ensemble.diagnose().toMap();
+            case "/api/series" -> operations.top().series().toMap();
+            case "/api/top" -> top(operations.top(), request).toMap();
             case "/api/children" ->
                 znodes.children(
                                 request.text("path"),
                                 request.optional("after"),
                                 request.optional("filter").orElse(""))
-                        .asMap();
+                        .toMap();
             case "/api/znode" -> znode(znodes, request.text("path"));
             case "/api/search" ->
                 znodes.search(request.text("path"), request.text("text"), request.isSet("inData"), progress::visited)
-                        .asMap();
+                        .toMap();
             case "/api/sizes" ->
-                znodes.sizes(request.text("path"), progress::visited).asMap();
-            case "/api/deletion" -> znodes.deletionOf(request.text("path")).asMap();
+                znodes.sizes(request.text("path"), progress::visited).toMap();
+            case "/api/deletion" -> znodes.deletionOf(request.text("path")).toMap();
             case "/api/history" ->
                 history(ensemble, progress)
                         .changes(
@@ -82,12 +82,12 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
                                 Optional.empty(),
                                 request.optional("to"),
                                 CHANGES)
-                        .asMap();
+                        .toMap();
             case "/api/difference" ->
                 history(ensemble, progress)
                         .inTimeline(Math.toIntExact(request.number("timeline")))
                         .difference(request.text("path"), request.text("from"), request.text("to"))
-                        .asMap();
+                        .toMap();
             case "/api/backup" ->
                 BackupList.read(tasks(ensemble, progress), false).toMap();
             default -> throw unknown();
@@ -99,7 +99,7 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
         if (status.quorum().filter(quorum -> !quorum.unheard().pods().isEmpty()).isPresent()) {
             renewed.expire(ensemble); // its port-forwards may have ended
         }
-        return status.asMap();
+        return status.toMap();
     }
 
     private History history(Ensemble ensemble, Listener progress) {
@@ -119,7 +119,7 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
     /** The page leads from a path that has no znode to its history. */
     private static Map<String, Object> znode(Znodes znodes, String path) {
         try {
-            return znodes.znode(path).asMap();
+            return znodes.znode(path).toMap();
         } catch (CommandFailure e) {
             if (e.exitCode() != ExitCode.BAD_INPUT) {
                 throw e;
@@ -133,12 +133,12 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
         return switch (route) {
             case "/api/write" -> write(znodes, path, body);
             case "/api/create" ->
-                told("created", path, znodes.create(path, data(body)).asMap());
+                told("created", path, znodes.create(path, data(body)).toMap());
             case "/api/delete" ->
                 told(
                         "deleted",
                         path,
-                        znodes.delete(path, body.requiredText("fingerprint")).asMap());
+                        znodes.delete(path, body.requiredText("fingerprint")).toMap());
             default -> throw unknown();
         };
     }
@@ -147,7 +147,7 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
         int version = body.required("version", Tree::integer);
         String czxid = body.requiredText("czxid");
         WriteResult result = znodes.write(path, data(body), version, Optional.of(czxid));
-        return result instanceof WriteResult.Written ? told("wrote", path, result.asMap()) : result.asMap();
+        return result instanceof WriteResult.Written ? told("wrote", path, result.toMap()) : result.toMap();
     }
 
     private Map<String, Object> told(String verb, String path, Map<String, Object> result) {

@@ -1,15 +1,15 @@
 package io.arkeeper.cli.ensemble;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.json.JsonObject;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.report.EnsembleReport;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.MembershipView;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Fetches and reads members' reports. Each is empty if the member does not answer in time, or another program answers. */
 public final class MemberReports {
@@ -25,7 +25,7 @@ public final class MemberReports {
     }
 
     public static Optional<MemberReport> read(String json) {
-        return parse(json, MemberReport::fromMap);
+        return parse(json, MemberReport.class);
     }
 
     /** Also empty if the member does not lead. */
@@ -36,7 +36,7 @@ public final class MemberReports {
     /** Also empty if the answer is not the leader's. */
     public static Optional<MembershipView> readMembership(HttpGet.Answer answer) {
         return answer.isSuccess()
-                ? parse(answer.body(), EnsembleReport::fromMap).flatMap(EnsembleReport::membership)
+                ? parse(answer.body(), EnsembleReport.class).flatMap(EnsembleReport::membership)
                 : Optional.empty();
     }
 
@@ -45,9 +45,10 @@ public final class MemberReports {
                 .orFromControlPort(port -> HttpGet.from(address, port, path, timeout));
     }
 
-    private static <T> Optional<T> parse(String json, Function<Map<?, ?>, T> fromMap) {
+    private static <T extends Record & JsonObject> Optional<T> parse(String json, Class<T> type) {
         try {
-            return Optional.ofNullable(JSON.std.mapFrom(json)).map(fromMap);
+            return Optional.ofNullable(JSON.std.mapFrom(json))
+                    .map(fields -> Tree.strict(fields).as(type));
         } catch (IOException | UnusableContent e) {
             return Optional.empty();
         }

@@ -2,20 +2,18 @@ package io.arkeeper.cli.local;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.WantedMembers;
-import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.core.io.AtomicFile;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /**
@@ -32,13 +30,14 @@ import java.util.stream.Collectors;
 public record Instance(
         String name,
         String namespace,
-        Subnet subnet,
-        Optional<ProcessId> supervisor,
+        @Json(flat = true) Subnet subnet,
+        @Json(ifHas = "supervisor") Optional<ProcessId> supervisor,
         Instant startedAt,
         int servers,
         Map<String, Integer> ports,
         Optional<Integer> minAvailable,
-        List<PodStatus> pods) {
+        List<PodStatus> pods)
+        implements JsonObject {
 
     public static final String CLIENT = "client";
     public static final String HTTP = "http";
@@ -93,7 +92,7 @@ public record Instance(
 
     public void write(Path file) throws IOException {
         AtomicFile.writePrivate(
-                file, JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(asMap()) + System.lineSeparator());
+                file, JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(toMap()) + System.lineSeparator());
     }
 
     /** Empty if nothing was ever started there. */
@@ -102,85 +101,15 @@ public record Instance(
             return Optional.empty();
         }
         try {
-            return Optional.of(of(Tree.of(file.toString(), JSON.std.mapFrom(Files.readString(file)))));
+            return Optional.of(from(Tree.of(file.toString(), JSON.std.mapFrom(Files.readString(file)))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Map<String, Object> asMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("name", name);
-        map.put("namespace", namespace);
-        map.put("subnet", subnet.x());
-        supervisor.ifPresent(process -> map.put("supervisor", asMap(process)));
-        map.put("startedAt", startedAt.toString());
-        map.put("servers", servers);
-        map.put("ports", ports);
-        minAvailable.ifPresent(number -> map.put("minAvailable", number));
-        map.put("pods", pods.stream().map(Instance::asMap).toList());
-        return map;
-    }
-
-    private static Map<String, Object> asMap(PodStatus pod) {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("name", pod.pod());
-        map.put("address", pod.address());
-        map.put("state", pod.state().name());
-        map.put("reason", pod.reason());
-        map.put("restarts", pod.restarts());
-        map.put("since", pod.since().toString());
-        pod.process().ifPresent(process -> map.put("process", asMap(process)));
-        pod.lastExit().ifPresent(code -> map.put("lastExit", code));
-        pod.lastMessage().ifPresent(words -> map.put("lastWords", words));
-        return map;
-    }
-
-    private static Map<String, Object> asMap(ProcessId process) {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("pid", process.pid());
-        process.startedAt().ifPresent(at -> map.put("startedAt", at.toString()));
-        return map;
-    }
-
-    private static Instance of(Tree tree) {
-        Map<String, Integer> ports = new LinkedHashMap<>();
-        tree.textsByKey("ports").forEach((name, port) -> ports.put(name, Integer.valueOf(port)));
-        List<PodStatus> pods = new ArrayList<>();
-        tree.trees("pods").forEach(pod -> pods.add(pod(pod)));
-        return new Instance(
-                tree.requiredText("name"),
-                tree.requiredText("namespace"),
-                new Subnet(tree.number("subnet", 1)),
-                process(tree, "supervisor"),
-                Instant.parse(tree.requiredText("startedAt")),
-                tree.number("servers", pods.size()),
-                ports,
-                tree.number("minAvailable").map(Math::toIntExact),
-                pods);
-    }
-
-    private static PodStatus pod(Tree pod) {
-        return new PodStatus(
-                pod.requiredText("name"),
-                pod.requiredText("address"),
-                PodState.valueOf(pod.requiredText("state")),
-                pod.text("reason").orElse(""),
-                pod.number("restarts", 0),
-                Instant.parse(pod.requiredText("since")),
-                process(pod, "process"),
-                pod.number("lastExit")
-                        .map(code -> OptionalInt.of(Math.toIntExact(code)))
-                        .orElse(OptionalInt.empty()),
-                pod.text("lastWords"));
-    }
-
-    private static Optional<ProcessId> process(Tree owner, String key) {
-        if (!owner.has(key)) {
-            return Optional.empty();
-        }
-        Tree process = owner.tree(key);
-        return Optional.of(new ProcessId(
-                process.number("pid").orElseThrow(), process.text("startedAt").map(Instant::parse)));
+    static Instance from(Tree fields) {
+        return fields.as(
+                Instance.class,
+                Map.of("servers", fields.number("servers", fields.items("pods").size())));
     }
 }

@@ -12,7 +12,7 @@ import io.arkeeper.cli.ensemble.status.QuorumStatus;
 import io.arkeeper.cli.ensemble.status.StatusReport;
 import io.arkeeper.cli.ensemble.status.TlsRemarks;
 import io.arkeeper.core.MemberId;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.MembershipView;
 import java.util.EnumSet;
@@ -92,13 +92,13 @@ public final class LocalStatus {
                 .orElse(pod.state().hasProcess() ? "does not answer" : pod.reason());
         FieldWriter fields = new FieldWriter()
                 .put("address", pod.address())
-                .putIfKnown("pid", pod.process().map(ProcessId::pid))
+                .put("pid", pod.process().map(ProcessId::pid))
                 .put("state", pod.state().name())
                 .put("restarts", pod.restarts())
                 .put("since", pod.since().toString())
                 .put("log", directory.log(pod.pod()).toString());
         pod.lastExit().ifPresent(code -> fields.put("lastExit", code));
-        fields.putIfKnown("lastExitReason", pod.failure());
+        fields.put("lastExitReason", pod.failure());
         String restart = pod.outOfMemory()
                 .filter(_ -> report.isPresent())
                 .map(kind -> "; restarted after exit code %d (%s)"

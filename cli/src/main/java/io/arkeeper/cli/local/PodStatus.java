@@ -4,6 +4,8 @@ import io.arkeeper.cli.ensemble.OutOfMemory;
 import io.arkeeper.cli.ensemble.doctor.OutOfMemoryChecks;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,15 +25,16 @@ import java.util.SequencedMap;
  * @param lastMessage the last message of that process
  */
 public record PodStatus(
-        String pod,
+        @Json(name = "name") String pod,
         String address,
         PodState state,
-        String reason,
-        int restarts,
+        @Json(orElse = "") String reason,
+        @Json(orElse = "0") int restarts,
         Instant since,
-        Optional<ProcessId> process,
+        @Json(ifHas = "process") Optional<ProcessId> process,
         OptionalInt lastExit,
-        Optional<String> lastMessage) {
+        @Json(name = "lastWords") Optional<String> lastMessage)
+        implements JsonObject {
 
     public boolean isReady() {
         return state == PodState.READY;

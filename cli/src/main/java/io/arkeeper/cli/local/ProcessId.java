@@ -1,5 +1,6 @@
 package io.arkeeper.cli.local;
 
+import io.arkeeper.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import java.util.Optional;
  *
  * @param startedAt as the operating system reports it; some report none
  */
-public record ProcessId(long pid, Optional<Instant> startedAt) {
+public record ProcessId(long pid, Optional<Instant> startedAt) implements JsonObject {
 
     public static ProcessId of(ProcessHandle process) {
         return new ProcessId(process.pid(), process.info().startInstant());

@@ -1,6 +1,8 @@
 package io.arkeeper.cli.local;
 
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param x 1 to 254; 0 is where other programs listen
  */
-public record Subnet(int x) implements PodNetwork {
+public record Subnet(@Json(name = "subnet", orElse = "1") int x) implements JsonObject, PodNetwork {
 
     private static final int COUNT = 254;
 

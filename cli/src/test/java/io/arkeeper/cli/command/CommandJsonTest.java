@@ -88,7 +88,7 @@ final class CommandJsonTest {
                 new Subtrees(empty(), empty(), List.of(), List.of()),
                 List.of());
 
-        assertWritten("command-top", full.asMap(), sparse.asMap());
+        assertWritten("command-top", full.toMap(), sparse.toMap());
     }
 
     @Test
@@ -107,8 +107,8 @@ final class CommandJsonTest {
 
         assertWritten(
                 "console-series",
-                new Series(points, List.of("zk-1")).asMap(),
-                new Series(List.of(), List.of()).asMap());
+                new Series(points, List.of("zk-1")).toMap(),
+                new Series(List.of(), List.of()).toMap());
     }
 
     @Test
@@ -135,7 +135,7 @@ final class CommandJsonTest {
                 List.of(),
                 empty());
 
-        assertWritten("command-history", full.asMap(), sparse.asMap());
+        assertWritten("command-history", full.toMap(), sparse.toMap());
     }
 
     @Test
@@ -144,16 +144,16 @@ final class CommandJsonTest {
                 "command-doctor-finding",
                 FindingCode.OUT_OF_MEMORY
                         .foundAt("zk-0", "it ended", "raise heap")
-                        .asMap(),
-                FindingCode.NO_QUORUM.found("no quorum", "start them").asMap());
+                        .toMap(),
+                FindingCode.NO_QUORUM.found("no quorum", "start them").toMap());
     }
 
     @Test
     void preflight() {
         assertWritten(
                 "command-preflight",
-                new PreflightReport(List.of(new Check.Warn("dns", "slow"), new Check.Fail("nodes", "too few"))).asMap(),
-                new PreflightReport(List.of()).asMap());
+                new PreflightReport(List.of(new Check.Warn("dns", "slow"), new Check.Fail("nodes", "too few"))).toMap(),
+                new PreflightReport(List.of()).toMap());
     }
 
     @Test
@@ -171,8 +171,8 @@ final class CommandJsonTest {
                                 "healthy",
                                 files,
                                 List.of(new ReportResult.Missing("events", "denied")))
-                        .asMap(),
-                new ReportResult(file, 4, digest, "healthy", List.of(), List.of()).asMap());
+                        .toMap(),
+                new ReportResult(file, 4, digest, "healthy", List.of(), List.of()).toMap());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.EnsembleReport;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
@@ -45,8 +46,9 @@ final class MemberReportsTest {
                 "member":"zk-1","reason":"it leaves","configVersion":"0x1","at":"2026-11-23T09:00:00Z"}}
                 """.replace("\n", "");
 
-        assertThat(JSON.std.asString(
-                        EnsembleReport.fromMap(JSON.std.mapFrom(json)).toMap()))
+        assertThat(JSON.std.asString(Tree.strict(JSON.std.mapFrom(json))
+                        .as(EnsembleReport.class)
+                        .toMap()))
                 .isEqualTo(json);
     }
 

@@ -156,7 +156,7 @@ public final class LocalStatusTest {
                 3 voters are wanted, 1 votes.
                 membership: waiting for myzk-zookeeper-1 (not connected).
                 """);
-        assertThat(report.asMap())
+        assertThat(report.toMap())
                 .containsEntry("wanted", Map.of("voters", 3, "observers", 0))
                 .containsEntry(
                         "membership",
@@ -189,7 +189,7 @@ public final class LocalStatusTest {
                 .endsWith("\n2 of 3 members did not answer within 2 s, though their pods are ready (myzk-zookeeper-1,"
                         + " myzk-zookeeper-2): whether there is a quorum is not known; 1 of 3 voters is known to serve,"
                         + " 2 are needed.\n");
-        assertThat(report.asMap())
+        assertThat(report.toMap())
                 .containsEntry("exitCode", ExitCode.TOO_LATE)
                 .containsEntry("unheard", List.of("myzk-zookeeper-1", "myzk-zookeeper-2"));
     }
@@ -219,7 +219,7 @@ public final class LocalStatusTest {
 
         assertThat(report.exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
         assertThat(report.table(NOON)).isEqualTo("myzk is not running.\n");
-        assertThat(JSON.std.asString(report.asMap()))
+        assertThat(JSON.std.asString(report.toMap()))
                 .isEqualTo("{\"name\":\"myzk\",\"running\":false,"
                         + "\"sentence\":\"myzk is not running.\",\"exitCode\":5,\"supervised\":false,\"directory\":\"/state/myzk\","
                         + "\"members\":[]}");
@@ -240,7 +240,7 @@ public final class LocalStatusTest {
 
     @Test
     void theJsonIsAnInterface() throws IOException {
-        assertThat(JSON.std.mapFrom(JSON.std.asString(damaged().asMap())))
+        assertThat(JSON.std.mapFrom(JSON.std.asString(damaged().toMap())))
                 .isEqualTo(JSON.std.mapFrom("""
                         {
                           "name" : "myzk",

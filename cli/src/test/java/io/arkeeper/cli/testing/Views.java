@@ -4,8 +4,9 @@ import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.Ports;
 import io.arkeeper.core.Topology;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.ApplyFailure;
-import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
 import java.time.Instant;
@@ -105,26 +106,27 @@ public final class Views {
     }
 
     private static MemberReport view(int id, int voters, boolean ready, String role, String reason, long epoch) {
-        return MemberReport.fromMap(new FieldWriter()
-                .put("name", "myzk-zookeeper-" + (id - 1))
-                .put("id", id)
-                .put("state", "RUNNING")
-                .put("ready", ready)
-                .put("reason", reason)
-                .put("role", role)
-                .putIfKnown("leader", ready ? Optional.of(voters) : Optional.empty())
-                .put("epoch", epoch)
-                .put("zxid", "0x100000003")
-                .put("configVersion", "0x100000000")
-                .put("connections", 2)
-                .put("pid", 4711)
-                .put("config", config(voters).lines())
-                .put("disk", disk(900L << 20, 1L << 30))
-                .put("time", Snapshots.NOW.toString())
-                .put("ensemble", "00000000000000f1")
-                .put("controlPort", 8081)
-                .put("startedAt", "2026-11-23T08:00:00Z")
-                .toMap());
+        return Tree.strict(new FieldWriter()
+                        .put("name", "myzk-zookeeper-" + (id - 1))
+                        .put("id", id)
+                        .put("state", "RUNNING")
+                        .put("ready", ready)
+                        .put("reason", reason)
+                        .put("role", role)
+                        .put("leader", ready ? Optional.of(voters) : Optional.empty())
+                        .put("epoch", epoch)
+                        .put("zxid", "0x100000003")
+                        .put("configVersion", "0x100000000")
+                        .put("connections", 2)
+                        .put("pid", 4711)
+                        .put("config", config(voters).lines())
+                        .put("disk", disk(900L << 20, 1L << 30))
+                        .put("time", Snapshots.NOW.toString())
+                        .put("ensemble", "00000000000000f1")
+                        .put("controlPort", 8081)
+                        .put("startedAt", "2026-11-23T08:00:00Z")
+                        .toMap())
+                .as(MemberReport.class);
     }
 
     /** @param securePort empty if the member accepts clients without TLS too */
@@ -140,8 +142,9 @@ public final class Views {
 
     /** The same member with another value in a field of its JSON. */
     public static MemberReport with(MemberReport view, String field, Object value) {
-        return MemberReport.fromMap(
-                new FieldWriter().putAll(view.toMap()).put(field, value).toMap());
+        return Tree.strict(
+                        new FieldWriter().putAll(view.toMap()).put(field, value).toMap())
+                .as(MemberReport.class);
     }
 
     private static Map<String, Object> disk(long freeBytes, long totalBytes) {

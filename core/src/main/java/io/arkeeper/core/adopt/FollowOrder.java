@@ -1,7 +1,9 @@
 package io.arkeeper.core.adopt;
 
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
 import java.util.List;
 import java.util.Map;
 
@@ -12,7 +14,11 @@ import java.util.Map;
  * @param down the hosts of servers whose pods do not run; they count as ended until they answer
  */
 public record FollowOrder(
-        OldServers servers, OldCredentials credentials, Map<String, String> addresses, List<String> down) {
+        OldServers servers,
+        @Json(flat = true) OldCredentials credentials,
+        Map<String, String> addresses,
+        List<String> down)
+        implements JsonObject {
     public static final String PATH = "/adopt/follow";
 
     /** Bytes of its JSON; enough for a trust store with all public CAs. */
@@ -29,21 +35,19 @@ public record FollowOrder(
                 : this;
     }
 
-    public static FollowOrder from(Tree fields) {
-        String servers = fields.requiredText("servers");
-        return new FollowOrder(
-                fields.parse("servers", "old servers", () -> OldServers.parse(servers)),
-                OldCredentials.from(fields),
-                fields.textsByKey("addresses"),
-                fields.texts("down"));
+    static FollowOrder from(Tree fields) {
+        String text = fields.requiredText("servers");
+        OldServers servers = fields.parse("servers", "old servers", () -> OldServers.parse(text));
+        return fields.as(FollowOrder.class, Map.of("servers", servers));
     }
 
+    @Override
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("servers", servers.text())
                 .put("addresses", addresses)
                 .put("down", down)
-                .putAll(credentials.toMap())
+                .putAll(credentials)
                 .toMap();
     }
 }

@@ -1,14 +1,13 @@
 package io.arkeeper.core.backup;
 
-import io.arkeeper.core.json.Tree;
-import java.util.Map;
+import io.arkeeper.core.json.JsonObject;
 
 /**
  * A znode that differs from the backup, and what {@code restore --path} does about it.
  *
  * @param sentence the same for people, with details
  */
-public record PathDifference(Kind kind, String path, String sentence) {
+public record PathDifference(Kind kind, String path, String sentence) implements JsonObject {
     /** A command refuses a kind that it does not know, so a program sends a further one only on request. */
     public enum Kind {
         DELETE,
@@ -29,14 +28,5 @@ public record PathDifference(Kind kind, String path, String sentence) {
         TOO_LARGE,
         /** Its change was sent, and the ensemble refused it or did not answer. */
         FAILED
-    }
-
-    static PathDifference from(Tree fields) {
-        return new PathDifference(
-                fields.constant("kind", Kind.class), fields.requiredText("path"), fields.requiredText("sentence"));
-    }
-
-    Map<String, Object> toMap() {
-        return Map.of("kind", kind.name(), "path", path, "sentence", sentence);
     }
 }

@@ -1,6 +1,8 @@
 package io.arkeeper.core.backup;
 
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.json.UnusableContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,23 +12,16 @@ import java.util.Map;
  *
  * @param omitted how many more of this sort follow, which only a dry run lists
  */
-public record PathDifferences(List<PathDifference> listed, int omitted) {
+public record PathDifferences(List<PathDifference> listed, int omitted) implements JsonObject {
     /** The field by which a request asks for {@link ProgramLine.Kind#DIFFERENCES}. Version 0.1.0 ignores it. */
     public static final String WANTED = "differenceRecords";
 
-    public static PathDifferences from(Map<?, ?> fields) {
-        if (!(fields.get("listed") instanceof List<?> listed)) {
-            throw new IllegalArgumentException("no list of differences in " + fields);
+    /** A line without its list must not pass for one without differences. */
+    static PathDifferences from(Tree fields) {
+        if (!fields.has("listed")) {
+            throw new UnusableContent("no list of differences in " + fields.asMap());
         }
-        return new PathDifferences(
-                listed.stream()
-                        .map(each -> PathDifference.from(Tree.strict((Map<?, ?>) each)))
-                        .toList(),
-                Tree.strict(fields).required("omitted", Tree::integer));
-    }
-
-    public Map<String, Object> toMap() {
-        return Map.of("listed", listed.stream().map(PathDifference::toMap).toList(), "omitted", omitted);
+        return fields.as(PathDifferences.class, Map.of());
     }
 
     /** For people. */

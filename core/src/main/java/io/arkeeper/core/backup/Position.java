@@ -1,15 +1,17 @@
 package io.arkeeper.core.backup;
 
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.regex.Matcher;
 
 /** A transaction, and a time at which it was the newest. */
-public record Position(long zxid, Instant time) {
+public record Position(
+        @Json(zxid = true) long zxid, @Json(name = "at") Instant time) implements JsonObject {
 
     /** Matches {@link #name()}, in two groups. */
     static final String NAME = "([0-7][0-9a-f]{15})-(\\d{1,15})";
@@ -23,15 +25,9 @@ public record Position(long zxid, Instant time) {
         return HexFormat.of().toHexDigits(zxid) + "-" + time.toEpochMilli();
     }
 
-    public static Position from(Tree fields) {
-        return new Position(fields.required("zxid", Tree::zxid), fields.required("at", Tree::instant));
-    }
-
+    @Override
     public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("at", time.toString())
-                .put("zxid", Zxid.text(zxid))
-                .toMap();
+        return new FieldWriter().put("at", time).put("zxid", Zxid.text(zxid)).toMap();
     }
 
     @Override

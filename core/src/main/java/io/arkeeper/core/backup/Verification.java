@@ -1,5 +1,6 @@
 package io.arkeeper.core.backup;
 
+import io.arkeeper.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The outcome of a replay of the newest snapshot and the transactions after it. */
-public record Verification(Instant at, boolean passed) {
+public record Verification(Instant at, boolean passed) implements JsonObject {
 
     private static final Pattern NAME = Pattern.compile("(\\d{1,15})-(passed|failed)");
 

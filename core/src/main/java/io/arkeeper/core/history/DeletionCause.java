@@ -1,9 +1,9 @@
 package io.arkeeper.core.history;
 
-import java.util.stream.Stream;
+import io.arkeeper.core.json.Labelled;
 
 /** Why a znode was deleted although no client asked for that. */
-public enum DeletionCause {
+public enum DeletionCause implements Labelled {
     SESSION_CLOSED("sessionClosed", "session closed"),
     SESSION_EXPIRED("sessionExpired", "session expired"),
     /** A container without children, or a znode whose TTL has passed. */
@@ -17,14 +17,8 @@ public enum DeletionCause {
         this.text = text;
     }
 
-    static DeletionCause of(String key) {
-        return Stream.of(values())
-                .filter(each -> each.key.equals(key))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    String key() {
+    @Override
+    public String label() {
         return key;
     }
 

@@ -1,9 +1,9 @@
 package io.arkeeper.core.history;
 
 import io.arkeeper.core.backup.Position;
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
-import java.util.Locale;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
+import io.arkeeper.core.json.Labelled;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,22 +13,14 @@ import java.util.Optional;
  * @param after empty if it is at the beginning
  * @param until empty if it is at the end
  */
-public record Gap(Kind kind, Optional<Position> after, Optional<Position> until, String reason) {
-    public enum Kind {
+public record Gap(Kind kind, Optional<Position> after, Optional<Position> until, String reason) implements JsonObject {
+    public enum Kind implements Labelled {
         /** The backup lacks it, or its files cannot be read. */
         MISSING,
         /** A restore replaced all data. */
         RESTORE,
         /** The ensemble has transactions that are not archived yet. */
         BEHIND
-    }
-
-    public static Gap from(Tree fields) {
-        return new Gap(
-                Kind.valueOf(fields.requiredText("kind").toUpperCase(Locale.ROOT)),
-                fields.child("after").map(Position::from),
-                fields.child("until").map(Position::from),
-                fields.requiredText("reason"));
     }
 
     /** Without a full stop. */
@@ -41,13 +33,8 @@ public record Gap(Kind kind, Optional<Position> after, Optional<Position> until,
         return "Changes %s are not known: %s".formatted(when, reason);
     }
 
+    @Override
     public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("kind", kind.name().toLowerCase(Locale.ROOT))
-                .putIfKnown("after", after.map(Position::toMap))
-                .putIfKnown("until", until.map(Position::toMap))
-                .put("reason", reason)
-                .put("message", sentence())
-                .toMap();
+        return FieldWriter.of(this, Map.of()).put("message", sentence()).toMap();
     }
 }

@@ -1,8 +1,10 @@
 package io.arkeeper.core.history;
 
 import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
 import java.util.List;
 import java.util.Map;
 
@@ -15,40 +17,28 @@ import java.util.Map;
  * @param mayBeginEarlier whether the log that was read begins shortly before it, and cannot show earlier deletions
  */
 public record Incident(
-        RestorePoint undo,
-        boolean isPathDeleted,
+        @Json(flat = true) RestorePoint undo,
+        @Json(name = "pathDeleted") boolean isPathDeleted,
         long znodes,
         Position first,
         Position last,
         long sessions,
         List<ZnodeChange.Author> authors,
-        boolean mayBeginEarlier) {
+        boolean mayBeginEarlier)
+        implements JsonObject {
 
     static Incident from(Tree fields) {
-        Position first = Position.from(fields.requiredTree("first"));
-        return new Incident(
-                RestorePoint.from(fields),
-                fields.isTrue("pathDeleted"),
-                fields.requiredNumber("znodes"),
-                first,
-                Position.from(fields.requiredTree("last")),
-                fields.requiredNumber("sessions"),
-                fields.trees("authors").stream()
-                        .map(author -> ZnodeChange.Author.from(author, first))
-                        .toList(),
-                fields.isTrue("mayBeginEarlier"));
+        Position first = fields.tree("first").as(Position.class);
+        List<ZnodeChange.Author> authors = fields.trees("authors").stream()
+                .map(author -> ZnodeChange.Author.from(author, first))
+                .toList();
+        return fields.as(Incident.class, Map.of("authors", authors));
     }
 
+    @Override
     public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .putAll(undo.toMap())
-                .put("pathDeleted", isPathDeleted)
-                .put("znodes", znodes)
-                .put("first", first.toMap())
-                .put("last", last.toMap())
-                .put("sessions", sessions)
-                .put("authors", authors.stream().map(each -> each.toMap(first)).toList())
-                .put("mayBeginEarlier", mayBeginEarlier)
-                .toMap();
+        FieldWriter listed = new FieldWriter()
+                .put("authors", authors.stream().map(each -> each.toMap(first)).toList());
+        return FieldWriter.of(this, Map.of("authors", listed)).toMap();
     }
 }

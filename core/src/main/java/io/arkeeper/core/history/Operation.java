@@ -1,9 +1,9 @@
 package io.arkeeper.core.history;
 
-import java.util.stream.Stream;
+import io.arkeeper.core.json.Labelled;
 
 /** What a transaction did to a znode. */
-public enum Operation {
+public enum Operation implements Labelled {
     CREATE("create"),
     SET_DATA("setData"),
     SET_ACL("setACL"),
@@ -15,11 +15,9 @@ public enum Operation {
         this.text = text;
     }
 
-    static Operation of(String text) {
-        return Stream.of(values())
-                .filter(each -> each.text.equals(text))
-                .findFirst()
-                .orElseThrow();
+    @Override
+    public String label() {
+        return text;
     }
 
     /** As ZooKeeper's API names it. */

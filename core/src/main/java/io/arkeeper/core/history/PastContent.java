@@ -1,8 +1,9 @@
 package io.arkeeper.core.history;
 
 import io.arkeeper.core.backup.Position;
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,25 +12,16 @@ import java.util.Optional;
  *
  * @param behind if the latest moment was asked for, and the ensemble has later transactions
  */
-public record PastContent(String path, Position at, Optional<PastZnode> znode, Optional<Gap> behind) {
-    public static PastContent from(Tree fields) {
-        return new PastContent(
-                fields.requiredText("path"),
-                Position.from(fields),
-                fields.text("data")
-                        .map(data -> new PastZnode(data, fields.requiredText("acl"), fields.requiredText("mode"))),
-                fields.child("behind").map(Gap::from));
-    }
+public record PastContent(
+        String path,
+        @Json(flat = true) Position at,
+        @Json(flat = true, ifHas = "data") Optional<PastZnode> znode,
+        Optional<Gap> behind)
+        implements JsonObject {
 
-    public Map<String, Object> asMap() {
-        return new FieldWriter()
-                .put("path", path)
-                .putAll(at.toMap())
-                .put("exists", znode.isPresent())
-                .putIfKnown("data", znode.map(PastZnode::base64))
-                .putIfKnown("acl", znode.map(PastZnode::acl))
-                .putIfKnown("mode", znode.map(PastZnode::mode))
-                .putIfKnown("behind", behind.map(Gap::toMap))
-                .toMap();
+    @Override
+    public Map<String, Object> toMap() {
+        FieldWriter moment = new FieldWriter().putAll(at).put("exists", znode.isPresent());
+        return FieldWriter.of(this, Map.of("at", moment)).toMap();
     }
 }

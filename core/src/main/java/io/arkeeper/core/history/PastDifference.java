@@ -1,7 +1,7 @@
 package io.arkeeper.core.history;
 
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 
@@ -11,35 +11,16 @@ import java.util.Map;
  * @param differences in the order of their paths; a znode that was replaced by one of another mode is deleted and created
  * @param omitted how many more the limit left out
  */
-public record PastDifference(PastContent from, PastContent to, List<Entry> differences, long omitted) {
+public record PastDifference(PastContent from, PastContent to, List<Entry> differences, long omitted)
+        implements JsonObject {
     /** An operation that leads from the one moment to the other. */
-    public record Entry(String path, Operation operation) {}
+    public record Entry(String path, Operation operation) implements JsonObject {}
 
-    public static PastDifference from(Tree fields) {
-        return new PastDifference(
-                PastContent.from(fields.requiredTree("from")),
-                PastContent.from(fields.requiredTree("to")),
-                fields.trees("differences").stream()
-                        .map(entry ->
-                                new Entry(entry.requiredText("path"), Operation.of(entry.requiredText("operation"))))
-                        .toList(),
-                fields.requiredNumber("omitted"));
-    }
-
-    public Map<String, Object> asMap() {
+    @Override
+    public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("path", from.path())
-                .put("from", from.asMap())
-                .put("to", to.asMap())
-                .put(
-                        "differences",
-                        differences.stream()
-                                .map(entry -> new FieldWriter()
-                                        .put("path", entry.path())
-                                        .put("operation", entry.operation().toString())
-                                        .toMap())
-                                .toList())
-                .put("omitted", omitted)
+                .putAll(FieldWriter.of(this, Map.of()))
                 .toMap();
     }
 }

@@ -1,8 +1,6 @@
 package io.arkeeper.core.history;
 
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
-import java.util.Map;
+import io.arkeeper.core.json.JsonObject;
 import java.util.Optional;
 
 /**
@@ -10,15 +8,4 @@ import java.util.Optional;
  *
  * @param user its logins as an ACL names them, such as {@code sasl:solr}, separated by commas
  */
-public record RecordedClient(String address, Optional<String> user) {
-    public static RecordedClient from(Tree fields) {
-        return new RecordedClient(fields.requiredText("address"), fields.text("user"));
-    }
-
-    public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("address", address)
-                .putIfKnown("user", user)
-                .toMap();
-    }
-}
+public record RecordedClient(String address, Optional<String> user) implements JsonObject {}

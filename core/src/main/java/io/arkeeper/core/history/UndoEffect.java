@@ -1,18 +1,16 @@
 package io.arkeeper.core.history;
 
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
+import io.arkeeper.core.json.Labelled;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 
 /**
  * What a restore means for some znodes.
  *
  * @param paths the first of them
  */
-public record UndoEffect(Kind kind, long znodes, List<String> paths) {
-    public enum Kind {
+public record UndoEffect(Kind kind, long znodes, List<String> paths) implements JsonObject {
+    public enum Kind implements Labelled {
         /** They are missing, and it creates them. */
         RESTORED,
         /** They were created after its moment, and it deletes them. */
@@ -27,20 +25,5 @@ public record UndoEffect(Kind kind, long znodes, List<String> paths) {
         BLOCKED,
         /** They were created after its moment, and stay: ephemeral nodes and their parents. */
         KEPT
-    }
-
-    static UndoEffect from(Tree fields) {
-        return new UndoEffect(
-                Kind.valueOf(fields.requiredText("kind").toUpperCase(Locale.ROOT)),
-                fields.requiredNumber("znodes"),
-                fields.texts("paths"));
-    }
-
-    Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("kind", kind.name().toLowerCase(Locale.ROOT))
-                .put("znodes", znodes)
-                .put("paths", paths)
-                .toMap();
     }
 }

@@ -1,10 +1,8 @@
 package io.arkeeper.core.history;
 
 import io.arkeeper.core.backup.Position;
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,28 +18,10 @@ public record UndoOffer(
         Optional<Position> comparedWith,
         List<UndoEffect> effects,
         List<Incident> otherDeletions,
-        long otherDeletionCount) {
-
-    static UndoOffer from(Tree fields) {
-        return new UndoOffer(
-                fields.child("comparedWith").map(Position::from),
-                fields.trees("effects").stream().map(UndoEffect::from).toList(),
-                fields.trees("otherDeletions").stream().map(Incident::from).toList(),
-                fields.requiredNumber("otherDeletionCount"));
-    }
+        long otherDeletionCount)
+        implements JsonObject {
 
     public boolean has(UndoEffect.Kind kind) {
         return effects.stream().anyMatch(effect -> effect.kind() == kind);
-    }
-
-    public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .putIfKnown("comparedWith", comparedWith.map(Position::toMap))
-                .put("effects", effects.stream().map(UndoEffect::toMap).toList())
-                .put(
-                        "otherDeletions",
-                        otherDeletions.stream().map(Incident::toMap).toList())
-                .put("otherDeletionCount", otherDeletionCount)
-                .toMap();
     }
 }

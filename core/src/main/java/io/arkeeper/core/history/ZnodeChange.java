@@ -2,8 +2,10 @@ package io.arkeeper.core.history;
 
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -20,15 +22,16 @@ import java.util.Optional;
 public record ZnodeChange(
         String path,
         int timeline,
-        Position at,
-        long before,
+        @Json(flat = true) Position at,
+        @Json(zxid = true) long before,
         Operation operation,
         Optional<DeletionCause> cause,
         Optional<String> mode,
         Optional<Integer> bytes,
         Optional<String> acl,
         Author author,
-        Optional<Undo> undo) {
+        @Json(flat = true, ifHas = "undoAt") Optional<Undo> undo)
+        implements JsonObject {
 
     /**
      * @param session 0 for the leader itself
@@ -38,7 +41,7 @@ public record ZnodeChange(
         static Author from(Tree fields, Position at) {
             return new Author(
                     Long.parseUnsignedLong(fields.requiredText("session").substring(2), 16),
-                    fields.child("client").map(RecordedClient::from),
+                    fields.child("client").map(client -> client.as(RecordedClient.class)),
                     fields.instant("clientSeenAt").orElse(at.time()));
         }
 
@@ -49,12 +52,8 @@ public record ZnodeChange(
         public Map<String, Object> toMap(Position at) {
             return new FieldWriter()
                     .put("session", sessionText())
-                    .putIfKnown("client", client.map(RecordedClient::toMap))
-                    .putIfKnown(
-                            "clientSeenAt",
-                            Optional.of(seen)
-                                    .filter(time -> !time.equals(at.time()))
-                                    .map(Instant::toString))
+                    .put("client", client)
+                    .put("clientSeenAt", Optional.of(seen).filter(time -> !time.equals(at.time())))
                     .toMap();
         }
     }
@@ -63,24 +62,12 @@ public record ZnodeChange(
      * @param zxid the moment to restore
      * @param deletedBelow how many znodes below the path were deleted with it, as {@code deleteall} does
      */
-    public record Undo(long zxid, long deletedBelow) {}
+    public record Undo(
+            @Json(name = "undoAt", zxid = true) long zxid,
+            @Json(omitEmpty = true, orElse = "0") long deletedBelow) implements JsonObject {}
 
-    public static ZnodeChange from(Tree fields) {
-        Position at = Position.from(fields);
-        return new ZnodeChange(
-                fields.requiredText("path"),
-                fields.required("timeline", Tree::integer),
-                at,
-                fields.required("before", Tree::zxid),
-                Operation.of(fields.requiredText("operation")),
-                fields.text("cause").map(DeletionCause::of),
-                fields.text("mode"),
-                fields.integer("bytes"),
-                fields.text("acl"),
-                Author.from(fields, at),
-                fields.zxid("undoAt")
-                        .map(zxid ->
-                                new Undo(zxid, fields.number("deletedBelow").orElse(0L))));
+    static ZnodeChange from(Tree fields) {
+        return fields.as(ZnodeChange.class, Map.of("author", Author.from(fields, fields.as(Position.class))));
     }
 
     public ZnodeChange withUndo(Optional<Undo> other) {
@@ -91,20 +78,20 @@ public record ZnodeChange(
         return undo.map(known -> new RestorePoint(path, timeline, known.zxid()));
     }
 
+    @Override
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("path", path)
-                .putAll(at.toMap())
+                .putAll(at)
                 .put("timeline", timeline)
-                .put("operation", operation.toString())
-                .putIfKnown("cause", cause.map(DeletionCause::key))
-                .putIfKnown("mode", mode)
-                .putIfKnown("bytes", bytes)
-                .putIfKnown("acl", acl)
+                .put("operation", operation)
+                .put("cause", cause)
+                .put("mode", mode)
+                .put("bytes", bytes)
+                .put("acl", acl)
                 .putAll(author.toMap(at))
                 .put("before", Zxid.text(before))
-                .putIfKnown("undoAt", undo.map(known -> Zxid.text(known.zxid())))
-                .putIfKnown("deletedBelow", undo.map(Undo::deletedBelow).filter(count -> count > 0))
+                .putAll(undo.map(Undo::toMap).orElse(Map.of()))
                 .toMap();
     }
 }

@@ -1,8 +1,8 @@
 package io.arkeeper.core.history;
 
 import io.arkeeper.core.backup.Position;
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,40 +25,25 @@ public record ZnodeChanges(
         Optional<List<ListedIncident>> incidents,
         List<Gap> gaps,
         long transactions,
-        int timelines) {
-    public static ZnodeChanges from(Tree fields) {
-        return new ZnodeChanges(
-                fields.requiredText("path"),
-                Position.from(fields.requiredTree("from")),
-                Position.from(fields.requiredTree("to")),
-                fields.trees("changes").stream().map(ZnodeChange::from).toList(),
-                fields.requiredNumber("omitted"),
-                Optional.of(fields.trees("incidents").stream()
-                                .map(ListedIncident::from)
-                                .toList())
-                        .filter(_ -> fields.has("incidents")),
-                fields.trees("gaps").stream().map(Gap::from).toList(),
-                fields.requiredNumber("transactions"),
-                fields.required("timelines", Tree::integer));
-    }
+        int timelines)
+        implements JsonObject {
 
     /** Whether these are all changes. */
     public boolean isComplete() {
         return omitted == 0 && gaps.isEmpty();
     }
 
+    @Override
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("path", path)
-                .put("from", from.toMap())
-                .put("to", to.toMap())
-                .putIfKnown("incidents", incidents.map(all -> all.stream()
-                        .map(ListedIncident::toMap)
-                        .toList()))
-                .put("changes", changes.stream().map(ZnodeChange::toMap).toList())
+                .put("from", from)
+                .put("to", to)
+                .put("incidents", incidents)
+                .put("changes", changes)
                 .put("complete", isComplete())
                 .put("omitted", omitted)
-                .put("gaps", gaps.stream().map(Gap::toMap).toList())
+                .put("gaps", gaps)
                 .put("transactions", transactions)
                 .put("timelines", timelines)
                 .toMap();

@@ -2,7 +2,6 @@ package io.arkeeper.core.json;
 
 import io.arkeeper.core.database.Zxid;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +65,16 @@ public final class Tree {
         return required(key, Tree::child);
     }
 
+    /** The mapping as a record, by the rules of {@link JsonObject}. */
+    public <T extends Record & JsonObject> T as(Class<T> type) {
+        return type.cast(RecordShape.of(type).read(this));
+    }
+
+    /** @param given by their names, the values of the components that are not read from a field of their own */
+    public <T extends Record & JsonObject> T as(Class<T> type, Map<String, ?> given) {
+        return type.cast(RecordShape.of(type).read(this, given));
+    }
+
     /** The mapping itself, by text keys. */
     public Map<String, Object> asMap() {
         Map<String, Object> map = new LinkedHashMap<>();
@@ -87,12 +96,10 @@ public final class Tree {
     }
 
     public List<Tree> trees(String key) {
-        List<Tree> found = new ArrayList<>();
-        List<?> items = items(key);
-        for (int i = 0; i < items.size(); i++) {
-            found.add(below(key + "[" + i + "]", items.get(i)));
-        }
-        return found;
+        Tree items = indexed(key);
+        return items.keys().stream()
+                .map(item -> below(item, items.values.get(item)))
+                .toList();
     }
 
     public List<String> texts(String key) {
@@ -195,6 +202,13 @@ public final class Tree {
             return list;
         }
         throw wrong(key, value, "a list");
+    }
+
+    /** The items of a list under keys like {@code pods[0]}, so that a refusal names the item. */
+    Tree indexed(String key) {
+        Map<String, Object> items = new LinkedHashMap<>();
+        items(key).forEach(item -> items.put(key + "[" + items.size() + "]", item));
+        return new Tree(path, separator, items, isStrict, refusal);
     }
 
     private Tree below(String key, Object value) {

@@ -1,2 +1,2 @@
-/** Typed access to parsed JSON and YAML. */
+/** Typed access to parsed JSON and YAML, and the codec between records and the maps that a JSON library prints. */
 package io.arkeeper.core.json;

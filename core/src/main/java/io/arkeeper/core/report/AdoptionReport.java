@@ -1,5 +1,7 @@
 package io.arkeeper.core.report;
 
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +11,8 @@ import java.util.Optional;
  *
  * @param order while it is held, the order that it would give from its own data alone; after the switch, the one it got
  */
-public record AdoptionReport(AdoptionPhase phase, OldEnsembleReport old, Optional<SwitchOrder> order) {
+public record AdoptionReport(AdoptionPhase phase, OldEnsembleReport old, Optional<SwitchOrder> order)
+        implements JsonObject {
     public static final String HOLD_PATH = "/adopt/hold";
 
     /** Whether the member does not belong to an ensemble of its own yet. */
@@ -18,21 +21,12 @@ public record AdoptionReport(AdoptionPhase phase, OldEnsembleReport old, Optiona
     }
 
     static AdoptionReport from(Tree fields) {
-        return new AdoptionReport(
-                fields.constant("phase", AdoptionPhase.class),
-                fields.child("old").map(OldEnsembleReport::from).orElse(OldEnsembleReport.UNSEEN),
-                fields.child("order").map(SwitchOrder::from));
+        return fields.as(AdoptionReport.class, fields.has("old") ? Map.of() : Map.of("old", OldEnsembleReport.UNSEEN));
     }
 
+    @Override
     public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("phase", phase.name())
-                .putIfKnown(
-                        "old",
-                        Optional.of(old)
-                                .filter(seen -> !seen.servers().isEmpty())
-                                .map(OldEnsembleReport::toMap))
-                .putIfKnown("order", order.map(SwitchOrder::toMap))
+        return FieldWriter.of(this, old.servers().isEmpty() ? Map.of("old", new FieldWriter()) : Map.of())
                 .toMap();
     }
 }

@@ -1,11 +1,10 @@
 package io.arkeeper.core.report;
 
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.json.UnusableContent;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The field {@code applyFailure} of a {@link MemberReport}: ZooKeeper failed while it applied transactions.
@@ -13,32 +12,13 @@ import java.util.Map;
  * @param zxids the transactions that failed, oldest first; none if the thread ended between two
  * @param error the class of the exception. Its message can have a znode's path, so only the log has it
  */
-public record ApplyFailure(Instant at, List<Long> zxids, String error) {
+public record ApplyFailure(
+        Instant at,
+        @Json(zxid = true) List<Long> zxids,
+        @Json(orElse = "?") String error) implements JsonObject {
 
     public ApplyFailure {
         zxids = List.copyOf(zxids);
-    }
-
-    /** @throws UnusableContent if the fields are not those of {@link #toMap} */
-    public static ApplyFailure fromMap(Map<?, ?> map) {
-        return from(Tree.strict(map));
-    }
-
-    static ApplyFailure from(Tree fields) {
-        return new ApplyFailure(
-                fields.required("at", Tree::instant),
-                fields.parse("zxids", "hexadecimal numbers", () -> fields.texts("zxids").stream()
-                        .map(Long::decode)
-                        .toList()),
-                fields.text("error").orElse("?"));
-    }
-
-    public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("at", at.toString())
-                .put("zxids", zxids.stream().map(Zxid::text).toList())
-                .put("error", error)
-                .toMap();
     }
 
     /** E.g. {@code transaction 0x100000003 and 2 later ones}; requires that one failed. */

@@ -3,6 +3,9 @@ package io.arkeeper.core.report;
 import io.arkeeper.core.backup.Clocks;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,13 +29,14 @@ import java.util.stream.Stream;
 public record BackupReport(
         String target,
         Optional<Position> archived,
-        Duration lag,
+        @Json(name = "lagMillis", orElse = "0") Duration lag,
         Optional<Instant> snapshotAt,
         Optional<Instant> verifiedAt,
         Optional<String> problem,
         Optional<String> verificationProblem,
         Optional<String> deletionProblem,
-        List<String> incidents) {
+        @Json(omitEmpty = true) List<String> incidents)
+        implements JsonObject {
 
     private static final Duration TOO_LATE = Duration.ofMinutes(1);
 
@@ -41,34 +45,17 @@ public record BackupReport(
     }
 
     static BackupReport from(Tree fields) {
-        return new BackupReport(
-                fields.requiredText("target"),
-                fields.text("archivedZxid")
-                        .map(zxid -> new Position(
-                                fields.parse("archivedZxid", "a zxid", () -> Long.decode(zxid)),
-                                fields.required("archivedAt", Tree::instant))),
-                Duration.ofMillis(fields.number("lagMillis").orElse(0L)),
-                fields.instant("snapshotAt"),
-                fields.instant("verifiedAt"),
-                fields.text("problem"),
-                fields.text("verificationProblem"),
-                fields.text("deletionProblem"),
-                fields.texts("incidents"));
+        Optional<Position> archived = fields.zxid("archivedZxid")
+                .map(zxid -> new Position(zxid, fields.required("archivedAt", Tree::instant)));
+        return fields.as(BackupReport.class, Map.of("archived", archived));
     }
 
+    @Override
     public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("target", target)
-                .putIfKnown("archivedZxid", archived.map(newest -> Zxid.text(newest.zxid())))
-                .putIfKnown("archivedAt", archived.map(newest -> newest.time().toString()))
-                .put("lagMillis", lag.toMillis())
-                .putIfKnown("snapshotAt", snapshotAt.map(Instant::toString))
-                .putIfKnown("verifiedAt", verifiedAt.map(Instant::toString))
-                .putIfKnown("problem", problem)
-                .putIfKnown("verificationProblem", verificationProblem)
-                .putIfKnown("deletionProblem", deletionProblem)
-                .putIfKnown("incidents", Optional.of(incidents).filter(all -> !all.isEmpty()))
-                .toMap();
+        FieldWriter newest = new FieldWriter()
+                .put("archivedZxid", archived.map(Position::zxid).map(Zxid::text))
+                .put("archivedAt", archived.map(Position::time));
+        return FieldWriter.of(this, Map.of("archived", newest)).toMap();
     }
 
     public boolean hasArchived(long zxid) {

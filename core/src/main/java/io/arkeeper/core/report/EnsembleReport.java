@@ -1,7 +1,8 @@
 package io.arkeeper.core.report;
 
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.json.UnusableContent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,61 +22,33 @@ public record EnsembleReport(
         List<String> observers,
         Optional<MembershipView> membership,
         Optional<Map<String, String>> seen,
-        Optional<LastChange> lastChange) {
+        Optional<LastChange> lastChange)
+        implements JsonObject {
 
     public static final String PATH = "/api/v1/ensemble";
 
     /** The last change of the membership that this member made as leader. */
-    public record LastChange(String kind, String member, String reason, String configVersion, Instant at) {
+    public record LastChange(String kind, String member, String reason, String configVersion, Instant at)
+            implements JsonObject {}
 
-        private static LastChange from(Tree fields) {
-            return new LastChange(
-                    fields.requiredText("kind"),
-                    fields.requiredText("member"),
-                    fields.requiredText("reason"),
-                    fields.requiredText("configVersion"),
-                    fields.required("at", Tree::instant));
-        }
-
-        private Map<String, Object> toMap() {
-            return new FieldWriter()
-                    .put("kind", kind)
-                    .put("member", member)
-                    .put("reason", reason)
-                    .put("configVersion", configVersion)
-                    .put("at", at.toString())
-                    .toMap();
-        }
-    }
-
-    /** @throws UnusableContent if the fields are not such a report; unknown fields are ignored */
-    public static EnsembleReport fromMap(Map<?, ?> map) {
-        Tree fields = Tree.strict(map);
+    static EnsembleReport from(Tree fields) {
         Optional<MembershipView> membership = fields.child("step")
                 .map(step -> new MembershipView(
                         step.text("kind").orElse("?"),
                         step.requiredText("reason"),
                         fields.text("target").orElse("")));
-        return new EnsembleReport(
-                fields.text("leader"),
-                fields.text("configVersion"),
-                fields.texts("voters"),
-                fields.texts("observers"),
-                membership,
-                fields.child("seen").map(Tree::asTexts),
-                fields.child("lastChange").map(LastChange::from));
+        return fields.as(EnsembleReport.class, Map.of("membership", membership));
     }
 
+    @Override
     public Map<String, Object> toMap() {
-        FieldWriter fields = new FieldWriter().putIfKnown("leader", leader);
+        FieldWriter fields = new FieldWriter().put("leader", leader);
         configVersion.ifPresent(version ->
                 fields.put("configVersion", version).put("voters", voters).put("observers", observers));
         membership.ifPresent(next -> {
             FieldWriter step = new FieldWriter().put("kind", next.step()).put("reason", next.reason());
-            fields.put("target", next.target()).put("step", step.toMap());
+            fields.put("target", next.target()).put("step", step);
         });
-        return fields.putIfKnown("seen", seen)
-                .putIfKnown("lastChange", lastChange.map(LastChange::toMap))
-                .toMap();
+        return fields.put("seen", seen).put("lastChange", lastChange).toMap();
     }
 }

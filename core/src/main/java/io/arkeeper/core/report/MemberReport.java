@@ -5,8 +5,10 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Role;
 import io.arkeeper.core.ServerRole;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.json.UnusableContent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +34,17 @@ import java.util.Optional;
 public record MemberReport(
         String name,
         Optional<MemberIdentity> identity,
-        int id,
+        @Json(orElse = "0") int id,
         Optional<String> version,
         Optional<String> zookeeper,
         Optional<Long> pid,
         Optional<Integer> controlPort,
         Optional<Instant> startedAt,
         Optional<Instant> time,
-        String state,
+        @Json(orElse = "?") String state,
         boolean ready,
         Optional<Cause> cause,
-        String reason,
+        @Json(orElse = "") String reason,
         ServerRole role,
         Optional<Integer> leader,
         Optional<Long> epoch,
@@ -61,87 +63,38 @@ public record MemberReport(
         AuthReport auth,
         Optional<AdoptionReport> adoption,
         Optional<ApplyFailure> applyFailure,
-        List<String> unreachable) {
+        @Json(omitEmpty = true) List<String> unreachable)
+        implements JsonObject {
 
     public static final String PATH = "/api/v1/member";
 
-    /** @throws UnusableContent if the fields are not a member's report; unknown fields are ignored */
-    public static MemberReport fromMap(Map<?, ?> map) {
-        Tree fields = Tree.strict(map);
-        return new MemberReport(
-                fields.requiredText("name"),
-                identity(fields),
-                fields.integer("id").orElse(0),
-                fields.text("version"),
-                fields.text("zookeeper"),
-                fields.number("pid"),
-                fields.integer("controlPort"),
-                fields.instant("startedAt"),
-                fields.instant("time"),
-                fields.text("state").orElse("?"),
-                fields.isTrue("ready"),
-                cause(fields),
-                fields.text("reason").orElse(""),
-                fields.text("role").map(ServerRole::of).orElse(ServerRole.NONE),
-                fields.integer("leader"),
-                fields.number("epoch"),
-                fields.text("zxid"),
-                fields.text("differsSince"),
-                fields.number("connections"),
-                fields.number("znodes"),
-                fields.integer("servers"),
-                fields.isTrue("leaving"),
-                fields.text("ensemble"),
-                fields.text("proposal"),
-                config(map),
-                VolumeReport.from(fields.tree("disk")),
-                fields.child("backup").map(BackupReport::from),
-                fields.child("tls").map(TlsReport::from),
-                AuthReport.from(fields.tree("auth")),
-                fields.child("adoption").map(AdoptionReport::from),
-                fields.child("applyFailure").map(ApplyFailure::from),
-                fields.texts("unreachable"));
+    static MemberReport from(Tree fields) {
+        ServerRole role = fields.text("role").map(ServerRole::of).orElse(ServerRole.NONE);
+        return fields.as(
+                MemberReport.class,
+                Map.of(
+                        "identity",
+                        identity(fields),
+                        "cause",
+                        cause(fields),
+                        "role",
+                        role,
+                        "config",
+                        config(fields.asMap())));
     }
 
+    @Override
     public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("name", name)
-                .putIfKnown("namespace", identity.map(MemberIdentity::namespace))
-                .putIfKnown("statefulSet", identity.map(MemberIdentity::statefulSet))
-                .putIfKnown("ordinal", identity.map(MemberIdentity::ordinal))
-                .put("id", id)
-                .putIfKnown("observer", identity.map(MemberIdentity::isObserver))
-                .putIfKnown("version", version)
-                .putIfKnown("zookeeper", zookeeper)
-                .putIfKnown("pid", pid)
-                .putIfKnown("controlPort", controlPort)
-                .putIfKnown("startedAt", startedAt.map(Instant::toString))
-                .putIfKnown("time", time.map(Instant::toString))
-                .put("state", state)
-                .put("ready", ready)
-                .putIfKnown("cause", cause.map(Cause::label))
-                .put("reason", reason)
-                .put("role", role.label())
-                .putIfKnown("leader", leader)
-                .putIfKnown("epoch", epoch)
-                .putIfKnown("zxid", zxid)
-                .putIfKnown("differsSince", differsSince)
-                .putIfKnown("connections", connections)
-                .putIfKnown("znodes", znodes)
-                .putIfKnown("servers", servers)
-                .put("leaving", leaving)
-                .putIfKnown("ensemble", ensemble)
-                .putIfKnown("proposal", proposal)
-                .putIfKnown("configVersion", configVersion())
-                .putIfKnown("config", config.map(EnsembleConfig::lines))
-                .putIfKnown("peers", config.map(this::peers))
-                .put("disk", disk.toMap())
-                .putIfKnown("backup", backup.map(BackupReport::toMap))
-                .putIfKnown("tls", tls.map(TlsReport::toMap))
-                .put("auth", auth.toMap())
-                .putIfKnown("adoption", adoption.map(AdoptionReport::toMap))
-                .putIfKnown("applyFailure", applyFailure.map(ApplyFailure::toMap))
-                .putIfKnown("unreachable", Optional.of(unreachable).filter(addresses -> !addresses.isEmpty()))
+        FieldWriter place = new FieldWriter()
+                .put("namespace", identity.map(MemberIdentity::namespace))
+                .put("statefulSet", identity.map(MemberIdentity::statefulSet))
+                .put("ordinal", identity.map(MemberIdentity::ordinal));
+        FieldWriter seat = new FieldWriter().put("id", id).put("observer", identity.map(MemberIdentity::isObserver));
+        FieldWriter members = new FieldWriter()
+                .put("configVersion", configVersion())
+                .put("config", config.map(EnsembleConfig::lines))
+                .put("peers", config.map(this::peers));
+        return FieldWriter.of(this, Map.of("identity", place, "id", seat, "config", members))
                 .toMap();
     }
 
@@ -170,15 +123,14 @@ public record MemberReport(
         return config.map(known -> "0x" + known.versionText());
     }
 
-    private List<Map<String, Object>> peers(EnsembleConfig known) {
+    private List<FieldWriter> peers(EnsembleConfig known) {
         return known.seats().values().stream()
                 .map(seat -> new FieldWriter()
                         .put("id", seat.id().value())
                         .put("name", seat.podName())
                         .put("host", seat.host())
                         .put("role", seat.role().keyword())
-                        .put("self", seat.id().value() == id)
-                        .toMap())
+                        .put("self", seat.id().value() == id))
                 .toList();
     }
 

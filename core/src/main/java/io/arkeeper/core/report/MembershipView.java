@@ -1,5 +1,7 @@
 package io.arkeeper.core.report;
 
+import io.arkeeper.core.json.JsonObject;
+
 /**
  * The leader's next change of the membership.
  *
@@ -7,4 +9,4 @@ package io.arkeeper.core.report;
  * @param reason its sentence, without a full stop
  * @param target the wanted numbers and their source, as a sentence
  */
-public record MembershipView(String step, String reason, String target) {}
+public record MembershipView(String step, String reason, String target) implements JsonObject {}

@@ -1,11 +1,14 @@
 package io.arkeeper.core.report;
 
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,9 +28,15 @@ public record OldEnsembleReport(
         Optional<Long> leader,
         Optional<Long> lagMillis,
         Coverage coverage,
-        Optional<String> problem) {
+        Optional<String> problem)
+        implements JsonObject {
     public static final OldEnsembleReport UNSEEN = new OldEnsembleReport(
             Map.of(), Set.of(), Optional.empty(), Optional.empty(), Coverage.UNKNOWN, Optional.empty());
+
+    public OldEnsembleReport {
+        servers = Collections.unmodifiableMap(new TreeMap<>(servers));
+        voters = Collections.unmodifiableSet(new TreeSet<>(voters));
+    }
 
     /** Whether so many voters have ended that the others cannot commit. */
     public boolean lacksMajority() {
@@ -65,38 +74,18 @@ public record OldEnsembleReport(
 
     /** For example {@code 1 stopped, 2 leading, 3 following}. */
     public String states() {
-        return new TreeMap<>(servers)
-                .entrySet().stream()
-                        .map(server ->
-                                server.getKey() + " " + server.getValue().name().toLowerCase(Locale.ROOT))
-                        .collect(Collectors.joining(", "));
+        return servers.entrySet().stream()
+                .map(server -> server.getKey() + " " + server.getValue().name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(", "));
     }
 
     static OldEnsembleReport from(Tree fields) {
         Tree states = fields.requiredTree("servers");
-        return new OldEnsembleReport(
-                fields.parse("servers", "states by id", () -> states.asTexts().keySet().stream()
-                        .collect(Collectors.toMap(Long::valueOf, id -> states.constant(id, OldState.class)))),
-                fields.parse("voters", "ids", () -> fields.items("voters").stream()
-                        .map(String::valueOf)
-                        .map(Long::valueOf)
-                        .collect(Collectors.toSet())),
-                fields.number("leader"),
-                fields.number("lagMillis"),
-                fields.constant("coverage", Coverage.class),
-                fields.text("problem"));
-    }
-
-    Map<String, Object> toMap() {
-        FieldWriter states = new FieldWriter();
-        new TreeMap<>(servers).forEach((id, state) -> states.put(id.toString(), state.name()));
-        return new FieldWriter()
-                .put("servers", states.toMap())
-                .put("voters", voters.stream().sorted().toList())
-                .putIfKnown("leader", leader)
-                .putIfKnown("lagMillis", lagMillis)
-                .put("coverage", coverage.name())
-                .putIfKnown("problem", problem)
-                .toMap();
+        Map<Long, OldState> servers = fields.parse("servers", "states by id", () -> states.keys().stream()
+                .collect(Collectors.toMap(Long::valueOf, id -> states.constant(id, OldState.class))));
+        Set<Long> voters = fields.parse("voters", "ids", () -> fields.items("voters").stream()
+                .map(id -> Long.valueOf(id.toString()))
+                .collect(Collectors.toSet()));
+        return fields.as(OldEnsembleReport.class, Map.of("servers", servers, "voters", voters));
     }
 }

@@ -1,10 +1,9 @@
 package io.arkeeper.core.report;
 
-import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,35 +18,15 @@ import java.util.Optional;
  */
 public record PresentData(
         String ensemble,
-        long zxid,
+        @Json(zxid = true) long zxid,
         Optional<Long> znodes,
-        long archived,
+        @Json(zxid = true) long archived,
         Optional<Instant> leaderTime,
-        Duration leaderAhead) {
+        @Json(name = "leaderAheadMillis") Duration leaderAhead)
+        implements JsonObject {
 
     /** ZooKeeper counts the root twice, and has {@code /zookeeper} with {@code config} and {@code quota}. */
     public static final int BUILT_IN_ZNODES = 5;
-
-    public static PresentData from(Tree fields) {
-        return new PresentData(
-                fields.requiredText("ensemble"),
-                fields.required("zxid", Tree::zxid),
-                fields.number("znodes"),
-                fields.required("archived", Tree::zxid),
-                fields.instant("leaderTime"),
-                Duration.ofMillis(fields.requiredNumber("leaderAheadMillis")));
-    }
-
-    public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("ensemble", ensemble)
-                .put("zxid", Zxid.text(zxid))
-                .putIfKnown("znodes", znodes)
-                .put("archived", Zxid.text(archived))
-                .putIfKnown("leaderTime", leaderTime.map(Instant::toString))
-                .put("leaderAheadMillis", leaderAhead.toMillis())
-                .toMap();
-    }
 
     /** @param ownZnodes how many znodes the members create themselves */
     public boolean isEmpty(long ownZnodes) {

@@ -1,7 +1,6 @@
 package io.arkeeper.core.report;
 
-import io.arkeeper.core.json.Tree;
-import java.util.Map;
+import io.arkeeper.core.json.JsonObject;
 import java.util.Optional;
 
 /**
@@ -9,7 +8,8 @@ import java.util.Optional;
  *
  * @param bytes of their data
  */
-public record Subtree(String path, long znodes, long bytes, Optional<Long> znodesChange, Optional<Long> bytesChange) {
+public record Subtree(String path, long znodes, long bytes, Optional<Long> znodesChange, Optional<Long> bytesChange)
+        implements JsonObject {
 
     private static final int ZNODE_BYTES = 200; // about what a znode without data takes of the heap
 
@@ -30,24 +30,5 @@ public record Subtree(String path, long znodes, long bytes, Optional<Long> znode
     public Subtree since(Subtree earlier) {
         return new Subtree(
                 path, znodes, bytes, Optional.of(znodes - earlier.znodes), Optional.of(bytes - earlier.bytes));
-    }
-
-    public static Subtree from(Tree fields) {
-        return new Subtree(
-                fields.requiredText("path"),
-                fields.requiredNumber("znodes"),
-                fields.requiredNumber("bytes"),
-                fields.number("znodesChange"),
-                fields.number("bytesChange"));
-    }
-
-    public Map<String, Object> asMap() {
-        return new FieldWriter()
-                .put("path", path)
-                .put("znodes", znodes)
-                .put("bytes", bytes)
-                .putIfKnown("znodesChange", znodesChange)
-                .putIfKnown("bytesChange", bytesChange)
-                .toMap();
     }
 }

@@ -1,9 +1,8 @@
 package io.arkeeper.core.report;
 
 import io.arkeeper.core.EnsembleId;
-import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.json.Tree;
-import java.util.Map;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 
 /**
  * How the new ensemble begins after an adoption. All members get the same order.
@@ -12,23 +11,10 @@ import java.util.Map;
  * @param epoch the first leader's epoch is above this one
  * @param coverage the best of all members at the switch
  */
-public record SwitchOrder(long zxid, long epoch, EnsembleId ensemble, Coverage coverage) {
+public record SwitchOrder(
+        @Json(zxid = true) long zxid,
+        long epoch,
+        @Json(flat = true) EnsembleId ensemble,
+        Coverage coverage) implements JsonObject {
     public static final String PATH = "/adopt/switch";
-
-    public static SwitchOrder from(Tree fields) {
-        return new SwitchOrder(
-                fields.required("zxid", Tree::zxid),
-                fields.requiredNumber("epoch"),
-                new EnsembleId(fields.requiredText("ensemble")),
-                fields.constant("coverage", Coverage.class));
-    }
-
-    public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("zxid", Zxid.text(zxid))
-                .put("epoch", epoch)
-                .put("ensemble", ensemble.value())
-                .put("coverage", coverage.name())
-                .toMap();
-    }
 }

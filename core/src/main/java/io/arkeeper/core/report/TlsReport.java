@@ -1,8 +1,8 @@
 package io.arkeeper.core.report;
 
-import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,38 +20,14 @@ public record TlsReport(
         boolean required,
         boolean plaintextClients,
         int secureClientPort,
-        String serial,
+        @Json(orElse = "") String serial,
         Instant notAfter,
-        int authorities,
-        Optional<String> warning) {
+        @Json(orElse = "0") int authorities,
+        Optional<String> warning)
+        implements JsonObject {
 
     /** The only port for clients outside the pod; empty while the member accepts them without TLS too. */
     public Optional<Integer> securePort() {
         return plaintextClients ? Optional.empty() : Optional.of(secureClientPort);
-    }
-
-    static TlsReport from(Tree fields) {
-        return new TlsReport(
-                fields.isTrue("wanted"),
-                fields.isTrue("required"),
-                fields.isTrue("plaintextClients"),
-                fields.required("secureClientPort", Tree::integer),
-                fields.text("serial").orElse(""),
-                fields.required("notAfter", Tree::instant),
-                fields.integer("authorities").orElse(0),
-                fields.text("warning"));
-    }
-
-    public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("wanted", wanted)
-                .put("required", required)
-                .put("plaintextClients", plaintextClients)
-                .put("secureClientPort", secureClientPort)
-                .put("serial", serial)
-                .put("notAfter", notAfter.toString())
-                .put("authorities", authorities)
-                .putIfKnown("warning", warning)
-                .toMap();
     }
 }

@@ -1,5 +1,6 @@
 package io.arkeeper.core.adopt;
 
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.Coverage;
@@ -32,13 +33,14 @@ final class Seen {
             String pod = "zk-" + members.size();
             members.put(
                     pod,
-                    MemberReport.fromMap(Map.of(
-                            "name",
-                            pod,
-                            "disk",
-                            Map.of("content", report.phase() == AdoptionPhase.WAITING ? "EMPTY" : "DATA"),
-                            "adoption",
-                            report.toMap())));
+                    Tree.strict(Map.of(
+                                    "name",
+                                    pod,
+                                    "disk",
+                                    Map.of("content", report.phase() == AdoptionPhase.WAITING ? "EMPTY" : "DATA"),
+                                    "adoption",
+                                    report.toMap()))
+                            .as(MemberReport.class));
         }
         return new AdoptionState(List.of("zk-0", "zk-1", "zk-2"), members);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.adopt.SwitchPlanner.OldEnd;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.Coverage;
@@ -114,7 +115,7 @@ final class SwitchPlannerTest {
         Map<String, MemberReport> reports = new HashMap<>(same.reports());
         Map<String, Object> fields = new HashMap<>(reports.get("zk-1").toMap());
         fields.put("differsSince", "0x100000001");
-        reports.put("zk-1", MemberReport.fromMap(fields));
+        reports.put("zk-1", Tree.strict(fields).as(MemberReport.class));
         AdoptionState state = new AdoptionState(same.pods(), reports);
 
         assertThat(PLANNER.next(state)).isInstanceOf(SwitchStep.Refuse.class);

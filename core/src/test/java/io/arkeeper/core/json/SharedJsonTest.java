@@ -162,7 +162,8 @@ final class SharedJsonTest {
                 empty(),
                 List.of());
 
-        assertWrittenAndRead("member-report", MemberReport::toMap, MemberReport::fromMap, full, sparse);
+        assertWrittenAndRead(
+                "member-report", MemberReport::toMap, json -> Tree.strict(json).as(MemberReport.class), full, sparse);
     }
 
     @Test
@@ -170,7 +171,7 @@ final class SharedJsonTest {
         assertWrittenAndRead(
                 "ensemble-report",
                 EnsembleReport::toMap,
-                EnsembleReport::fromMap,
+                json -> Tree.strict(json).as(EnsembleReport.class),
                 new EnsembleReport(
                         Optional.of("zk-0"),
                         Optional.of("0x2"),
@@ -187,7 +188,7 @@ final class SharedJsonTest {
         assertWrittenAndRead(
                 "apply-failure",
                 ApplyFailure::toMap,
-                ApplyFailure::fromMap,
+                json -> Tree.strict(json).as(ApplyFailure.class),
                 new ApplyFailure(at(1), List.of(0x700000004L), "java.lang.Error"),
                 new ApplyFailure(at(1), List.of(), "?"));
     }
@@ -203,7 +204,7 @@ final class SharedJsonTest {
         assertWrittenAndRead(
                 "adopt-follow",
                 order -> sorted(order.toMap(), "tls", "keys", "trust", "login"),
-                json -> FollowOrder.from(Tree.strict(json)),
+                json -> Tree.strict(json).as(FollowOrder.class),
                 new FollowOrder(servers, credentials, Map.of("zk1", "10.0.0.1"), List.of("zk1")),
                 new FollowOrder(servers, OldCredentials.NONE, Map.of()));
     }
@@ -213,7 +214,7 @@ final class SharedJsonTest {
         assertWrittenAndRead(
                 "adopt-switch",
                 SwitchOrder::toMap,
-                json -> SwitchOrder.from(Tree.strict(json)),
+                json -> Tree.strict(json).as(SwitchOrder.class),
                 SWITCH,
                 new SwitchOrder(-1, 0, SWITCH.ensemble(), Coverage.UNKNOWN));
     }
@@ -223,7 +224,7 @@ final class SharedJsonTest {
         assertWrittenAndRead(
                 "program-present",
                 PresentData::toMap,
-                json -> PresentData.from(Tree.strict(json)),
+                json -> Tree.strict(json).as(PresentData.class),
                 new PresentData("f1", LAST.zxid(), Optional.of(8L), 3, Optional.of(at(1)), Duration.ofMillis(-40)),
                 new PresentData("f1", 0, empty(), -1, empty(), Duration.ZERO));
     }
@@ -233,7 +234,7 @@ final class SharedJsonTest {
         assertWrittenAndRead(
                 "program-differences",
                 part -> sorted(part.toMap(), "", "listed"),
-                PathDifferences::from,
+                json -> Tree.strict(json).as(PathDifferences.class),
                 new PathDifferences(List.of(new PathDifference(PathDifference.Kind.TOO_LARGE, "/a", "too large")), 3),
                 new PathDifferences(List.of(), 0));
     }
@@ -242,8 +243,8 @@ final class SharedJsonTest {
     void pastContent() {
         assertWrittenAndRead(
                 "program-content",
-                PastContent::asMap,
-                json -> PastContent.from(Tree.of("the result", json)),
+                PastContent::toMap,
+                json -> Tree.of("the result", json).as(PastContent.class),
                 CONTENT,
                 NO_CONTENT);
     }
@@ -256,8 +257,8 @@ final class SharedJsonTest {
 
         assertWrittenAndRead(
                 "program-difference",
-                PastDifference::asMap,
-                json -> PastDifference.from(Tree.of("the result", json)),
+                PastDifference::toMap,
+                json -> Tree.of("the result", json).as(PastDifference.class),
                 new PastDifference(CONTENT, NO_CONTENT, entries, 4),
                 new PastDifference(NO_CONTENT, NO_CONTENT, List.of(), 0));
     }
@@ -303,7 +304,7 @@ final class SharedJsonTest {
         assertWrittenAndRead(
                 "program-changes",
                 ZnodeChanges::toMap,
-                json -> ZnodeChanges.from(Tree.of("the result", json)),
+                json -> Tree.of("the result", json).as(ZnodeChanges.class),
                 new ZnodeChanges("/a", FIRST, LAST, changes, 18, Optional.of(incidents), gaps, 19, 20),
                 new ZnodeChanges("/a", FIRST, LAST, List.of(plain), 0, empty(), List.of(), 0, 1));
     }

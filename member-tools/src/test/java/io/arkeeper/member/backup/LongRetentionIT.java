@@ -10,7 +10,7 @@ import io.arkeeper.core.backup.ArchivedSnapshot;
 import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.ProgramLine;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.config.BackupSettings;

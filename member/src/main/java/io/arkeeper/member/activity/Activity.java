@@ -1,7 +1,7 @@
 package io.arkeeper.member.activity;
 
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.ActivityApi;
-import io.arkeeper.core.report.FieldWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -134,7 +134,7 @@ public final class Activity implements AutoCloseable {
                         Ranking.sum(touched.stream().map(Bucket::paths).toList())
                                 .kept(PATHS)
                                 .asMap(path -> Map.of("path", path)))
-                .putIfKnown(
+                .put(
                         "holders",
                         touched.reversed().stream()
                                 .findFirst()

@@ -1,6 +1,6 @@
 package io.arkeeper.member.activity;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,9 +30,9 @@ record Bucket(
                 .put("writes", writes)
                 .put("unattributed", unattributed)
                 .put("latencyMillis", latencyMillis)
-                .putIfKnown("connections", holdings.map(Holdings::connections))
-                .putIfKnown("znodes", holdings.map(Holdings::znodes))
-                .putIfKnown("watches", holdings.map(Holdings::watches))
+                .put("connections", holdings.map(Holdings::connections))
+                .put("znodes", holdings.map(Holdings::znodes))
+                .put("watches", holdings.map(Holdings::watches))
                 .toMap();
     }
 }

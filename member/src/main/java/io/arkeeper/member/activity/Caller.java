@@ -1,6 +1,6 @@
 package io.arkeeper.member.activity;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,9 +11,6 @@ public record Caller(String address, Optional<String> user) {
     }
 
     Map<String, Object> asMap() {
-        return new FieldWriter()
-                .put("address", address)
-                .putIfKnown("user", user)
-                .toMap();
+        return new FieldWriter().put("address", address).put("user", user).toMap();
     }
 }

@@ -1,6 +1,6 @@
 package io.arkeeper.member.activity;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -114,8 +114,8 @@ final class Count<K> {
                 .put("sessions", sessions)
                 .put("first", Instant.ofEpochMilli(first).toString())
                 .put("last", Instant.ofEpochMilli(last).toString())
-                .putIfKnown("topPath", topPath().map(Map.Entry::getKey))
-                .putIfKnown("topPathRequests", topPath().map(Map.Entry::getValue))
+                .put("topPath", topPath().map(Map.Entry::getKey))
+                .put("topPathRequests", topPath().map(Map.Entry::getValue))
                 .toMap();
     }
 }

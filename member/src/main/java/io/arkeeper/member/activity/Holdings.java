@@ -1,6 +1,6 @@
 package io.arkeeper.member.activity;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public record Holdings(
 
     Map<String, Object> holdersAsMap() {
         return new FieldWriter()
-                .putIfKnown(
+                .put(
                         "watchers",
                         watchers.map(all -> all.stream().map(Holder::asMap).toList()))
                 .put("ephemerals", ephemerals.stream().map(Holder::asMap).toList())

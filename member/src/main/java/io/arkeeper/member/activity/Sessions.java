@@ -1,6 +1,6 @@
 package io.arkeeper.member.activity;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,7 +27,7 @@ final class Sessions {
         Map<String, Object> asMap() {
             return new FieldWriter()
                     .putAll(seen.map(known -> known.caller.asMap()).orElse(Map.of()))
-                    .putIfKnown("seen", seen.map(known -> Instant.ofEpochMilli(known.at)
+                    .put("seen", seen.map(known -> Instant.ofEpochMilli(known.at)
                             .toString()))
                     .put("session", "0x" + Long.toHexString(event.session()))
                     .put("at", event.at().toString())

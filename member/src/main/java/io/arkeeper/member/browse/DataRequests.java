@@ -1,8 +1,8 @@
 package io.arkeeper.member.browse;
 
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.browse.Refusal.Kind;
 import io.arkeeper.member.server.StoredTree;
 import java.io.ByteArrayOutputStream;

@@ -1,6 +1,6 @@
 package io.arkeeper.member.browse;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.Subtree;
 import io.arkeeper.member.browse.Census.Sampled;
 import java.time.Duration;
@@ -78,7 +78,7 @@ final class SampleHistory {
     private static List<Map<String, Object>> causes(Map<String, Long> amounts, Map<String, Subtree> subtrees) {
         return Causes.of(amounts).stream()
                 .map(subtrees::get)
-                .map(Subtree::asMap)
+                .map(Subtree::toMap)
                 .toList();
     }
 

@@ -2,7 +2,7 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.Subtree;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
@@ -133,7 +133,7 @@ final class WalkPage {
         }
 
         private Map<String, Object> sum() {
-            return new Subtree(counted(child), znodes, bytes).asMap();
+            return new Subtree(counted(child), znodes, bytes).toMap();
         }
 
         List<Map<String, Object>> children() {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.auth.DigestIds;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
 import java.time.Instant;
@@ -42,7 +42,7 @@ record ZnodeReads(StoredTree tree) {
                 .put("czxid", Zxid.text(stat.getCzxid()))
                 .put("mzxid", Zxid.text(stat.getMzxid()))
                 .put("children", stat.getNumChildren())
-                .putIfKnown(
+                .put(
                         "ephemeralOwner",
                         Optional.of(stat.getEphemeralOwner())
                                 .filter(owner -> owner != 0)
@@ -107,7 +107,7 @@ record ZnodeReads(StoredTree tree) {
         return new FieldWriter()
                 .put("total", counts ? matching : parent.stat().getNumChildren())
                 .put("children", page.children)
-                .putIfKnown("next", page.hasMore ? Optional.of(page.last) : Optional.empty())
+                .put("next", page.hasMore ? Optional.of(page.last) : Optional.empty())
                 .toMap();
     }
 

@@ -4,14 +4,16 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.adopt.FollowOrder;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.report.AdoptionPhase;
-import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.SwitchOrder;
 import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,7 +22,8 @@ import java.util.Optional;
  * @param follow until the switch; it may contain a private key and a password
  * @param order as in the member's report
  */
-public record AdoptionNote(AdoptionPhase phase, Optional<FollowOrder> follow, Optional<SwitchOrder> order) {
+public record AdoptionNote(AdoptionPhase phase, Optional<FollowOrder> follow, Optional<SwitchOrder> order)
+        implements JsonObject {
     private static final int FORMAT = 1;
 
     /** @throws MemberFailure where the file is there and cannot be read */
@@ -37,22 +40,15 @@ public record AdoptionNote(AdoptionPhase phase, Optional<FollowOrder> follow, Op
         }
     }
 
-    private static AdoptionNote from(Tree fields) throws IOException {
+    static AdoptionNote from(Tree fields) {
         if (fields.requiredNumber("format") != FORMAT) {
-            throw new IOException("another format");
+            throw new UnusableContent("another format");
         }
-        return new AdoptionNote(
-                fields.constant("phase", AdoptionPhase.class),
-                fields.child("follow").map(FollowOrder::from),
-                fields.child("order").map(SwitchOrder::from));
+        return fields.as(AdoptionNote.class, Map.of());
     }
 
     public void write(DiskPaths paths) {
-        FieldWriter fields = new FieldWriter()
-                .put("format", FORMAT)
-                .put("phase", phase.name())
-                .putIfKnown("follow", follow.map(FollowOrder::toMap))
-                .putIfKnown("order", order.map(SwitchOrder::toMap));
+        FieldWriter fields = new FieldWriter().put("format", FORMAT).putAll(this);
         DiskFailures.writing(
                 paths.root(),
                 () -> VolumeFiles.replace(

@@ -23,10 +23,10 @@ final class AdoptionRoutes {
     }
 
     static void addTo(Routes control, MemberParts member) {
-        control.on("POST", FollowOrder.PATH, handler(member, (to, body) -> to.follow(FollowOrder.from(body))))
+        control.on("POST", FollowOrder.PATH, handler(member, (to, body) -> to.follow(body.as(FollowOrder.class))))
                 .longestBody(FollowOrder.PATH, FollowOrder.LONGEST)
                 .on("POST", AdoptionReport.HOLD_PATH, handler(member, (to, _) -> to.hold()))
-                .on("POST", SwitchOrder.PATH, handler(member, (to, body) -> to.switchOver(SwitchOrder.from(body))));
+                .on("POST", SwitchOrder.PATH, handler(member, (to, body) -> to.switchOver(body.as(SwitchOrder.class))));
     }
 
     private static Routes.Handler handler(MemberParts member, Order order) {

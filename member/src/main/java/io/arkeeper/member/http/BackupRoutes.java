@@ -3,7 +3,7 @@ package io.arkeeper.member.http;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.Verdict;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.config.ChrootsFile;
@@ -58,8 +58,8 @@ record BackupRoutes(MemberParts member, RestoreRequests restores) {
                 member.server().map(EmbeddedServer::predecessors).orElse(List.of());
         return HttpAnswer.json(JSON.std.asString(new FieldWriter()
                 .putAll(restores.programContext(predecessors))
-                .putIfKnown("txnLog", member.settings().txnLog().map(Path::toString))
-                .putIfKnown("saslUsers", member.auth().saslUsers())
+                .put("txnLog", member.settings().txnLog().map(Path::toString))
+                .put("saslUsers", member.auth().saslUsers())
                 .put("ownZnodes", PresentData.BUILT_IN_ZNODES + chroots())
                 .toMap()));
     }

@@ -1,9 +1,9 @@
 package io.arkeeper.member.http;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
-import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.browse.DataRequests;
 import io.arkeeper.member.browse.Refusal;
 import io.arkeeper.member.browse.SubtreeSampler;
@@ -69,7 +69,7 @@ final class DataRoutes implements AutoCloseable {
         try {
             return HttpAnswer.json(JSON.std.asString(new FieldWriter()
                     .putAll(request.answer(parsed(body)))
-                    .putIfKnown("ensemble", member.status().ensemble().map(Object::toString))
+                    .put("ensemble", member.status().ensemble().map(Object::toString))
                     .toMap()));
         } catch (UnusableContent e) {
             return HttpAnswer.text(400, e.getMessage());

@@ -8,6 +8,7 @@ import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.membership.Compatibility;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.tls.TlsState;
@@ -25,7 +26,7 @@ final class PeerAnswer {
     /** What the body says; silent where it is another member's or not understood. Never throws. */
     static PeerReport read(MemberIdentity expected, String body) {
         try {
-            return of(expected, MemberReport.fromMap(JSON.std.mapFrom(body)));
+            return of(expected, Tree.strict(JSON.std.mapFrom(body)).as(MemberReport.class));
         } catch (IOException | RuntimeException e) {
             return PeerReport.silent("its answer is not understood (%s)".formatted(e));
         }

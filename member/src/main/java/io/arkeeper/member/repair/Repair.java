@@ -10,11 +10,11 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.core.forming.PeerStatement.Silent;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.recovery.Resync;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.ApplyFailure;
-import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.common.Versions;
 import io.arkeeper.member.disk.DatabaseCopies;
@@ -124,7 +124,7 @@ public final class Repair {
                 disk.get().isPresent() ? disk.get().orElseThrow().copies().list() : List.of();
         return new FieldWriter()
                 .put("copies", copies.stream().map(Repair::fields).toList())
-                .putIfKnown("refusal", tooManyCopies().map(Verdict::reason))
+                .put("refusal", tooManyCopies().map(Verdict::reason))
                 .toMap();
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.member.metrics.Metrics;
@@ -50,7 +51,7 @@ public final class ApplyFailures {
         note = Optional.of(file);
         try {
             if (Files.exists(file)) {
-                last = Optional.of(ApplyFailure.fromMap(JSON.std.mapFrom(file.toFile())));
+                last = Optional.of(Tree.strict(JSON.std.mapFrom(file.toFile())).as(ApplyFailure.class));
             }
         } catch (IOException | UnusableContent e) {
             LOG.warn("ignores {}, which cannot be read ({})", file, e.getMessage());

@@ -30,7 +30,7 @@ final class SubtreeSamplerTest {
         return Tree.strict(sampler.between(START.plusSeconds(60L * fromMinute), START.plusSeconds(60L * toMinute)))
                 .trees(list)
                 .stream()
-                .map(Subtree::from)
+                .map(each -> each.as(Subtree.class))
                 .toList();
     }
 

@@ -142,14 +142,14 @@ public final class HistoryCommand implements Callable<Integer> {
                                         .map(gap -> ". " + gap.sentence())
                                         .orElse("")));
             }
-            return output.render(content::asMap, () -> HistoryText.of(content));
+            return output.render(content::toMap, () -> HistoryText.of(content));
         }
         if (diff) {
             PastDifference difference =
                     history.difference(znode, !noChildren, since.orElseThrow(), until.orElse("latest"), limit);
-            return output.render(difference::asMap, () -> HistoryText.of(difference));
+            return output.render(difference::toMap, () -> HistoryText.of(difference));
         }
         PathHistory changes = history.changes(znode, !noChildren, since, until, limit);
-        return output.render(changes::asMap, () -> HistoryText.of(changes));
+        return output.render(changes::toMap, () -> HistoryText.of(changes));
     }
 }

@@ -49,7 +49,7 @@ public final class DoctorCommand extends ReleaseCommand {
     public Integer call() {
         try (Ensemble ensemble = where.findOrRequireCluster(name, cli)) {
             Diagnosis diagnosis = ensemble.diagnose();
-            output.print(out(), diagnosis::asMap, () -> text(diagnosis));
+            output.print(out(), diagnosis::toMap, () -> text(diagnosis));
             return diagnosis.status().exitCode();
         }
     }

@@ -70,7 +70,7 @@ public final class ReportCommand extends ReleaseCommand {
         try (Ensemble ensemble = where.find(name, cli)) {
             ReportResult result =
                     new Report(ensemble, InstantSource.system()).write(file, Duration.ofSeconds(timeoutSeconds));
-            output.print(out(), result::asMap, () -> text(result));
+            output.print(out(), result::toMap, () -> text(result));
             return ExitCode.OK;
         }
     }

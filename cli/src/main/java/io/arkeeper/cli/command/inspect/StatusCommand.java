@@ -57,7 +57,7 @@ public final class StatusCommand extends ReleaseCommand {
                 StatusReport next = ensemble.status();
                 if (cli.isTerminal() && !output.isJson()) {
                     print(CLEAR + text(next));
-                } else if (!next.asMap().equals(report.asMap())) {
+                } else if (!next.toMap().equals(report.toMap())) {
                     print(System.lineSeparator() + text(next));
                 }
                 report = next;
@@ -67,7 +67,7 @@ public final class StatusCommand extends ReleaseCommand {
     }
 
     private String text(StatusReport report) {
-        return output.render(report::asMap, () -> report.table(Instant.now()));
+        return output.render(report::toMap, () -> report.table(Instant.now()));
     }
 
     private void print(String text) {

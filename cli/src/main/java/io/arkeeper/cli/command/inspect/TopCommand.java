@@ -106,7 +106,7 @@ public final class TopCommand extends ReleaseCommand {
             if (cli.isTerminal() && !once && !output.isJson() && at.isEmpty()) {
                 refresh(text(report), () -> text(top.read(period)));
             }
-            output.print(out(), report::asMap, () -> text(report));
+            output.print(out(), report::toMap, () -> text(report));
             return report.unanswered().isEmpty() ? ExitCode.OK : ExitCode.TOO_LATE;
         }
     }

@@ -54,7 +54,7 @@ public final class PreflightCommand extends ReleaseCommand {
         try (Connection connection = where.connect(cli)) {
             ClusterRelease release = new ClusterRelease(connection, name, cli.installation());
             PreflightReport report = PreflightChecks.of(release, values).all(createNamespace);
-            output.print(out(), report::asMap, report::lines);
+            output.print(out(), report::toMap, report::lines);
             return report.exitCode();
         }
     }

@@ -1,7 +1,7 @@
 package io.arkeeper.cli.ensemble.doctor;
 
 import io.arkeeper.cli.ensemble.status.StatusReport;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import java.util.List;
 import java.util.Map;
 
@@ -11,11 +11,11 @@ import java.util.Map;
  * @param findings the most urgent first
  */
 public record Diagnosis(StatusReport status, List<Finding> findings) {
-    public Map<String, Object> asMap() {
+    public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("sentence", status.sentence())
                 .put("exitCode", status.exitCode())
-                .put("findings", findings.stream().map(Finding::asMap).toList())
+                .put("findings", findings)
                 .toMap();
     }
 }

@@ -1,10 +1,9 @@
 package io.arkeeper.cli.ensemble.doctor;
 
 import io.arkeeper.cli.ensemble.EnsembleHealth;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,7 +14,8 @@ import java.util.stream.Stream;
  * @param sentence what is wrong
  * @param advice what to do
  */
-public record Finding(FindingCode code, Severity severity, Optional<String> pod, String sentence, String advice) {
+public record Finding(FindingCode code, Severity severity, Optional<String> pod, String sentence, String advice)
+        implements JsonObject {
     /** A member that does not serve is a cause of a lost quorum, and as urgent. */
     public Finding asCauseIn(EnsembleHealth health) {
         return health.hasQuorum() ? this : new Finding(code, Severity.CRITICAL, pod, sentence, advice);
@@ -24,15 +24,5 @@ public record Finding(FindingCode code, Severity severity, Optional<String> pod,
     /** The most urgent first, and otherwise in the given order. */
     public static List<Finding> sorted(Stream<Finding> findings) {
         return findings.sorted(Comparator.comparing(Finding::severity)).toList();
-    }
-
-    public Map<String, Object> asMap() {
-        return new FieldWriter()
-                .put("code", code.label())
-                .put("severity", severity.label())
-                .putIfKnown("pod", pod)
-                .put("sentence", sentence)
-                .put("advice", advice)
-                .toMap();
     }
 }

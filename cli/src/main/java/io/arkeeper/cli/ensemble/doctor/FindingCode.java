@@ -1,10 +1,11 @@
 package io.arkeeper.cli.ensemble.doctor;
 
+import io.arkeeper.core.json.Labelled;
 import java.util.Locale;
 import java.util.Optional;
 
 /** What {@code doctor} can find. The labels are in its JSON and in docs/troubleshoot.md, and never change. */
-public enum FindingCode {
+public enum FindingCode implements Labelled {
     RELEASE_FAILED(Severity.WARNING),
     ENLARGEMENT_UNFINISHED(Severity.WARNING),
     POD_ABSENT(Severity.WARNING),
@@ -52,6 +53,7 @@ public enum FindingCode {
         this.severity = severity;
     }
 
+    @Override
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

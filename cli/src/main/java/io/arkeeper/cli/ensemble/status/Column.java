@@ -27,7 +27,7 @@ public enum Column {
     }
 
     String cell(MemberRow row, Instant now) {
-        Object value = row.asMap().get(field);
+        Object value = row.toMap().get(field);
         if (value == null) {
             return "-";
         }

@@ -1,12 +1,10 @@
 package io.arkeeper.cli.ensemble.status;
 
 import io.arkeeper.core.Cause;
-import io.arkeeper.core.ServerRole;
-import io.arkeeper.core.report.ApplyFailure;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,28 +22,24 @@ public record MemberRow(
         Optional<Cause> cause,
         String reason,
         String tableReason,
-        Map<String, Object> podFields) {
+        Map<String, Object> podFields)
+        implements JsonObject {
 
-    Map<String, Object> asMap() {
+    @Override
+    public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("name", name)
-                .putIfKnown("id", report.map(MemberReport::id))
+                .put("id", report.map(MemberReport::id))
                 .put("ready", ready)
-                .putIfKnown("role", report.map(MemberReport::role).map(ServerRole::label))
-                .putIfKnown("epoch", report.flatMap(MemberReport::epoch))
-                .putIfKnown("zxid", report.flatMap(MemberReport::zxid))
-                .putIfKnown("configVersion", report.flatMap(MemberReport::configVersion))
-                .putIfKnown("ensemble", report.flatMap(MemberReport::ensemble))
-                .putIfKnown("connections", report.flatMap(MemberReport::connections))
-                .putIfKnown(
-                        "certificateExpires",
-                        report.flatMap(MemberReport::tls)
-                                .map(TlsReport::notAfter)
-                                .map(Instant::toString))
-                .putIfKnown(
-                        "applyFailure",
-                        report.flatMap(MemberReport::applyFailure).map(ApplyFailure::toMap))
-                .putIfKnown("cause", cause.map(Cause::label))
+                .put("role", report.map(MemberReport::role))
+                .put("epoch", report.flatMap(MemberReport::epoch))
+                .put("zxid", report.flatMap(MemberReport::zxid))
+                .put("configVersion", report.flatMap(MemberReport::configVersion))
+                .put("ensemble", report.flatMap(MemberReport::ensemble))
+                .put("connections", report.flatMap(MemberReport::connections))
+                .put("certificateExpires", report.flatMap(MemberReport::tls).map(TlsReport::notAfter))
+                .put("applyFailure", report.flatMap(MemberReport::applyFailure))
+                .put("cause", cause)
                 .put("reason", reason)
                 .putAll(podFields)
                 .toMap();

@@ -5,8 +5,9 @@ import io.arkeeper.cli.ensemble.MembershipChange;
 import io.arkeeper.cli.ensemble.UnansweredVoters;
 import io.arkeeper.cli.ensemble.WantedMembers;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.MembershipView;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,18 +34,24 @@ public record QuorumStatus(
         return unheard.leaveQuorumUnknown(health) ? ExitCode.TOO_LATE : ExitCode.NO_QUORUM;
     }
 
-    Map<String, Object> asMap() {
-        Map<String, Object> map = new FieldWriter()
-                .putIfKnown("leader", health.leader().map(MemberReport::name))
+    Map<String, Object> toMap() {
+        return new FieldWriter()
+                .put("leader", health.leader().map(MemberReport::name))
                 .put("voters", health.voters())
                 .put("serving", health.serving())
                 .put("majority", health.majority())
                 .put("canLose", health.canLose())
                 .put("observers", health.observers())
                 .put("observing", health.observing())
-                .putIfKnown("unheard", Optional.of(unheard.pods()).filter(pods -> !pods.isEmpty()))
+                .put("unheard", Optional.of(unheard.pods()).filter(pods -> !pods.isEmpty()))
+                .put("wanted", new FieldWriter().put("voters", wanted.voters()).put("observers", wanted.observers()))
+                .put("membership", change.map(QuorumStatus::membership))
                 .toMap();
-        MembershipRemarks.put(wanted, change, map);
-        return map;
+    }
+
+    private static FieldWriter membership(MembershipChange change) {
+        return new FieldWriter()
+                .put("sentence", change.numbers() + ".")
+                .putAll(change.leader().map(MembershipView::toMap).orElse(Map.of()));
     }
 }

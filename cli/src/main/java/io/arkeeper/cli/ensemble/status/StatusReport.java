@@ -2,8 +2,7 @@ package io.arkeeper.cli.ensemble.status;
 
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.text.TextTable;
-import io.arkeeper.core.report.BackupReport;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,20 +49,16 @@ public record StatusReport(
         return String.join(System.lineSeparator(), lines) + System.lineSeparator();
     }
 
-    public Map<String, Object> asMap() {
+    public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("name", name)
                 .put("running", quorum.isPresent())
                 .put("sentence", sentence)
                 .put("exitCode", exitCode())
-                .putAll(quorum.map(QuorumStatus::asMap).orElse(Map.of()))
+                .putAll(quorum.map(QuorumStatus::toMap).orElse(Map.of()))
                 .putAll(releaseFields)
-                .putIfKnown(
-                        "backup",
-                        quorum.flatMap(known -> known.health().leader())
-                                .flatMap(MemberReport::backup)
-                                .map(BackupReport::toMap))
-                .put("members", members.stream().map(MemberRow::asMap).toList())
+                .put("backup", quorum.flatMap(known -> known.health().leader()).flatMap(MemberReport::backup))
+                .put("members", members)
                 .toMap();
     }
 }

@@ -1,7 +1,11 @@
 package io.arkeeper.cli.kube.preflight;
 
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
+import java.util.Map;
+
 /** The result of one check. */
-public sealed interface Check {
+public sealed interface Check extends JsonObject {
 
     /** What was checked, in a word or two. */
     String subject();
@@ -24,5 +28,14 @@ public sealed interface Check {
             case Warn warn -> "warn";
             case Fail fail -> "fail";
         };
+    }
+
+    @Override
+    default Map<String, Object> toMap() {
+        return new FieldWriter()
+                .put("subject", subject())
+                .put("level", level())
+                .put("sentence", sentence())
+                .toMap();
     }
 }

@@ -19,8 +19,8 @@ import io.arkeeper.cli.kube.state.PodCondition.NotServing;
 import io.arkeeper.cli.kube.state.PodCondition.Serves;
 import io.arkeeper.cli.kube.storage.UnfinishedGrowth;
 import io.arkeeper.cli.text.Plural;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.DiskUsage;
-import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,18 +140,17 @@ public final class ClusterStatus {
     private MemberRow row(PodCondition condition, boolean leaving) {
         Optional<MemberReport> report = snapshot.member(condition.pod());
         FieldWriter fields = new FieldWriter()
-                .putIfKnown("lag", report.flatMap(this::lag))
-                .putIfKnown(
+                .put("lag", report.flatMap(this::lag))
+                .put(
                         "diskUsedPercent",
                         report.flatMap(member -> member.disk().usage()).map(DiskUsage::usedPercent))
                 .put("leaving", leaving);
-        snapshot.pod(condition.pod()).ifPresent(pod -> fields.putIfKnown("node", pod.node())
-                .putIfKnown(
-                        "nodeDownSince", pod.outage().flatMap(NodeOutage::since).map(Instant::toString))
+        snapshot.pod(condition.pod()).ifPresent(pod -> fields.put("node", pod.node())
+                .put("nodeDownSince", pod.outage().flatMap(NodeOutage::since).map(Instant::toString))
                 .put("restarts", pod.restarts())
                 .put("since", pod.since().toString())
-                .putIfKnown("lastExit", pod.last().map(last -> last.exitCode()))
-                .putIfKnown("lastExitReason", pod.last().map(PodCondition::meaning)));
+                .put("lastExit", pod.last().map(last -> last.exitCode()))
+                .put("lastExitReason", pod.last().map(PodCondition::meaning)));
         return new MemberRow(
                 condition.pod(),
                 report,

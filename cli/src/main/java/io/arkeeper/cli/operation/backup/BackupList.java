@@ -2,9 +2,9 @@ package io.arkeeper.cli.operation.backup;
 
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.BackupReport;
-import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.time.Instant;
@@ -92,11 +92,11 @@ public record BackupList(
     /** The fields of {@code backup list -o json}. */
     public Map<String, Object> toMap() {
         return new FieldWriter()
-                .putIfKnown("checkedAll", fileCheck.map(FileCheck::checkedAll))
-                .putIfKnown("missing", fileCheck.map(FileCheck::missing))
+                .put("checkedAll", fileCheck.map(FileCheck::checkedAll))
+                .put("missing", fileCheck.map(FileCheck::missing))
                 .put("ranges", periods.stream().map(Period::toMap).toList())
                 .put("target", target)
-                .putIfKnown("verification", verification.map(last -> new FieldWriter()
+                .put("verification", verification.map(last -> new FieldWriter()
                         .put("at", last.at().toString())
                         .put("passed", last.passed())
                         .toMap()))

@@ -1,7 +1,7 @@
 package io.arkeeper.cli.operation.backup;
 
 import io.arkeeper.core.backup.BackupTarget;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +22,8 @@ public record BackupSource(Optional<BackupTarget> target, Optional<Path> folder,
     Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("keys", keys)
-                .putIfKnown("from", target.map(BackupTarget::toString))
-                .putIfKnown("folder", folder.map(Path::toString))
+                .put("from", target.map(BackupTarget::toString))
+                .put("folder", folder.map(Path::toString))
                 .toMap();
     }
 

@@ -40,7 +40,8 @@ record ProgramConnection(
             switch (line.kind()) {
                 case SAY -> listener.note(text);
                 case PROGRESS -> listener.progress(List.of(text));
-                case DIFFERENCES -> differences.accept(PathDifferences.from(JSON.std.mapFrom(text)));
+                case DIFFERENCES ->
+                    differences.accept(Tree.strict(JSON.std.mapFrom(text)).as(PathDifferences.class));
                 case CONFIRM ->
                     answer(() -> {
                         listener.showAndRequire(text);

@@ -7,7 +7,7 @@ import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.core.backup.Loss;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.PathDifferences;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.PresentData;
 import java.io.IOException;
@@ -74,7 +74,7 @@ public final class Restore {
     private FieldWriter request() {
         return new FieldWriter()
                 .put("at", choices.moment().toString())
-                .putIfKnown("timeline", choices.timeline())
+                .put("timeline", choices.timeline())
                 .put("dryRun", choices.dryRun())
                 .put("acceptLoss", choices.acceptLoss())
                 .put("present", present.toMap());

@@ -1,9 +1,7 @@
 package io.arkeeper.cli.operation.data;
 
-import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What a deletion would remove.
@@ -13,26 +11,5 @@ import java.util.Map;
  * @param fingerprint differs after any change in the subtree
  */
 public record Deletion(
-        String path, long znodes, long ephemerals, List<String> first, boolean atomic, String fingerprint) {
-
-    static Deletion from(String path, Tree answer) {
-        return new Deletion(
-                path,
-                answer.requiredNumber("znodes"),
-                answer.requiredNumber("ephemerals"),
-                answer.texts("first"),
-                answer.isTrue("atomic"),
-                answer.requiredText("fingerprint"));
-    }
-
-    public Map<String, Object> asMap() {
-        return new FieldWriter()
-                .put("path", path)
-                .put("znodes", znodes)
-                .put("ephemerals", ephemerals)
-                .put("first", first)
-                .put("atomic", atomic)
-                .put("fingerprint", fingerprint)
-                .toMap();
-    }
-}
+        String path, long znodes, long ephemerals, List<String> first, boolean atomic, String fingerprint)
+        implements JsonObject {}

@@ -2,8 +2,8 @@ package io.arkeeper.cli.operation.data;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,7 +43,7 @@ final class PagedWalk {
                         .putAll(request)
                         .put("path", path)
                         .put("zxid", last.requiredText("zxid"))
-                        .putIfKnown("after", last.text("next"))
+                        .put("after", last.text("next"))
                         .toMap(),
                 pod);
         last = page.fields();

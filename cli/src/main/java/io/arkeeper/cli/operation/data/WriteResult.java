@@ -1,18 +1,17 @@
 package io.arkeeper.cli.operation.data;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.Map;
 
 /** The outcome of a write that was based on a version. */
-public sealed interface WriteResult {
-
-    Map<String, Object> asMap();
+public sealed interface WriteResult extends JsonObject {
 
     /** @param version the znode's new version */
     record Written(String path, int version) implements WriteResult {
 
         @Override
-        public Map<String, Object> asMap() {
+        public Map<String, Object> toMap() {
             return new FieldWriter()
                     .put("written", true)
                     .put("path", path)
@@ -25,10 +24,10 @@ public sealed interface WriteResult {
     record Conflict(Znode current) implements WriteResult {
 
         @Override
-        public Map<String, Object> asMap() {
+        public Map<String, Object> toMap() {
             return new FieldWriter()
                     .put("written", false)
-                    .put("current", current.asMap())
+                    .put("current", current)
                     .toMap();
         }
     }

@@ -3,8 +3,8 @@ package io.arkeeper.cli.operation.data;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
 import io.arkeeper.core.report.Subtree;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -52,10 +52,9 @@ public final class Znodes {
 
     /** @param filter a text that the names contain; empty for all */
     public ChildrenPage children(String path, Optional<String> after, String filter) {
-        return ChildrenPage.from(
-                path,
-                members.read("children", Map.of("path", path, "after", after.orElse(""), "filter", filter))
-                        .fields());
+        return members.read("children", Map.of("path", path, "after", after.orElse(""), "filter", filter))
+                .fields()
+                .as(ChildrenPage.class, Map.of("path", path));
     }
 
     /** Data of more than 3 MiB comes in pieces, which must all be of one version. */
@@ -69,7 +68,8 @@ public final class Znodes {
                 byte[] bytes = Base64.getDecoder().decode(piece.requiredText("data"));
                 data.writeBytes(bytes);
                 if (data.size() == first.requiredNumber("bytes")) {
-                    return Znode.from(path, Base64.getEncoder().encodeToString(data.toByteArray()), first);
+                    String whole = Base64.getEncoder().encodeToString(data.toByteArray());
+                    return first.as(Znode.class, Map.of("path", path, "data", whole));
                 }
                 if (bytes.length == 0) {
                     break;
@@ -99,7 +99,7 @@ public final class Znodes {
         do {
             walk.next(Map.of("text", text, "inData", inData, "most", MOST_MATCHES + 1 - matches.size()))
                     .trees("matches")
-                    .forEach(match -> matches.add(ZnodeSize.from(match)));
+                    .forEach(match -> matches.add(match.as(ZnodeSize.class)));
         } while (walk.hasNext()
                 && matches.size() <= MOST_MATCHES
                 && System.nanoTime() - start < longestSearch.toNanos());
@@ -119,9 +119,9 @@ public final class Znodes {
             Tree page = walk.next(Map.of());
             bytes += page.requiredNumber("bytes");
             page.trees("children").stream()
-                    .map(Subtree::from)
+                    .map(child -> child.as(Subtree.class))
                     .forEach(part -> children.merge(part.path(), part, Znodes::sum));
-            page.trees("largestZnodes").forEach(znode -> znodes.add(ZnodeSize.from(znode)));
+            page.trees("largestZnodes").forEach(znode -> znodes.add(znode.as(ZnodeSize.class)));
         }
         return new Sizes(
                 path,
@@ -149,7 +149,7 @@ public final class Znodes {
                     ExitCode.BAD_INPUT, "the period begins at %s, after its end %s".formatted(from, to));
         }
         return members.readAll("subtrees", Map.of("from", from.toString(), "to", to.toString())).stream()
-                .map(Subtrees::from)
+                .map(answer -> answer.as(Subtrees.class))
                 .min(Comparator.comparing(one -> distance(one.from(), from).plus(distance(one.to(), to))))
                 .orElseThrow();
     }
@@ -169,10 +169,7 @@ public final class Znodes {
                 "write",
                 path,
                 data,
-                new FieldWriter()
-                        .put("version", version)
-                        .putIfKnown("czxid", czxid)
-                        .toMap());
+                new FieldWriter().put("version", version).put("czxid", czxid).toMap());
         return answer.isTrue("conflict")
                 ? new WriteResult.Conflict(znode(path))
                 : new WriteResult.Written(path, answer.required("version", Tree::integer));
@@ -185,14 +182,13 @@ public final class Znodes {
     }
 
     public Deletion deletionOf(String path) {
-        return Deletion.from(
-                path, members.read("deletion", Map.of("path", path)).fields());
+        return members.read("deletion", Map.of("path", path)).fields().as(Deletion.class, Map.of("path", path));
     }
 
     /** If it stops after a part of a large subtree, the failure says which part is deleted. */
     public Deleted delete(String path, String fingerprint) {
         Tree answer = change("delete", path, new byte[0], Map.of("fingerprint", fingerprint));
-        return new Deleted(path, answer.requiredNumber("znodes"), answer.isTrue("atomic"));
+        return answer.as(Deleted.class, Map.of("path", path));
     }
 
     /** Reads first: that finds a new leader while the request can still be repeated. */

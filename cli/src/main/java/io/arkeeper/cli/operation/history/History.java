@@ -16,9 +16,8 @@ import io.arkeeper.core.history.PastDifference;
 import io.arkeeper.core.history.RestorePoint;
 import io.arkeeper.core.history.ZnodeChange;
 import io.arkeeper.core.history.ZnodeChanges;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.FieldWriter;
-import io.arkeeper.core.report.PresentData;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -54,16 +53,17 @@ public record History(BackupTasks tasks, UndoCommand undo, Optional<Integer> tim
      */
     public PathHistory changes(String path, boolean subtree, Optional<String> from, Optional<String> to, int limit)
             throws IOException, InterruptedException {
-        ZnodeChanges read = ZnodeChanges.from(run(
-                "changes",
-                request(path, subtree, limit)
-                        .putIfKnown("since", from.map(typed -> moment("--since", typed)
-                                .toString()))
-                        .putIfKnown(
-                                "until",
-                                to.map(typed -> moment("--until", typed))
-                                        .filter(moment -> !(moment instanceof Moment.Latest))
-                                        .map(Moment::toString))));
+        ZnodeChanges read = run(
+                        "changes",
+                        request(path, subtree, limit)
+                                .put("since", from.map(typed -> moment("--since", typed)
+                                        .toString()))
+                                .put(
+                                        "until",
+                                        to.map(typed -> moment("--until", typed))
+                                                .filter(moment -> !(moment instanceof Moment.Latest))
+                                                .map(Moment::toString)))
+                .as(ZnodeChanges.class);
         List<ListedIncident> incidents = read.incidents().orElse(List.of());
         Optional<Workloads> workloads = tasks.ensemble()
                 .filter(_ -> Stream.concat(
@@ -113,8 +113,10 @@ public record History(BackupTasks tasks, UndoCommand undo, Optional<Integer> tim
     }
 
     public PastContent content(String path, String at) throws IOException, InterruptedException {
-        return PastContent.from(run(
-                "content", request(path, false, 1).put("at", moment("--at", at).toString())));
+        return run(
+                        "content",
+                        request(path, false, 1).put("at", moment("--at", at).toString()))
+                .as(PastContent.class);
     }
 
     /** Of one znode. */
@@ -124,11 +126,12 @@ public record History(BackupTasks tasks, UndoCommand undo, Optional<Integer> tim
 
     public PastDifference difference(String path, boolean subtree, String from, String to, int limit)
             throws IOException, InterruptedException {
-        return PastDifference.from(run(
-                "difference",
-                request(path, subtree, limit)
-                        .put("since", moment("--since", from).toString())
-                        .put("until", moment("--until", to).toString())));
+        return run(
+                        "difference",
+                        request(path, subtree, limit)
+                                .put("since", moment("--since", from).toString())
+                                .put("until", moment("--until", to).toString()))
+                .as(PastDifference.class);
     }
 
     private FieldWriter request(String path, boolean subtree, int limit) {
@@ -139,14 +142,11 @@ public record History(BackupTasks tasks, UndoCommand undo, Optional<Integer> tim
                 .put("path", ZnodePath.of("the path", path))
                 .put("subtree", subtree)
                 .put("limit", limit)
-                .putIfKnown("timeline", timeline);
+                .put("timeline", timeline);
     }
 
     private Tree run(String task, FieldWriter request) throws IOException, InterruptedException {
-        return tasks.run(
-                task,
-                request.putIfKnown("present", tasks.present().map(PresentData::toMap))
-                        .toMap());
+        return tasks.run(task, request.put("present", tasks.present()).toMap());
     }
 
     private static Moment moment(String option, String typed) {

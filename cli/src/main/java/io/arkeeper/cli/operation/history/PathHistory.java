@@ -4,7 +4,9 @@ import io.arkeeper.cli.operation.top.Client;
 import io.arkeeper.core.history.ListedIncident;
 import io.arkeeper.core.history.ZnodeChange;
 import io.arkeeper.core.history.ZnodeChanges;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,32 +20,27 @@ import java.util.stream.IntStream;
  */
 public record PathHistory(
         ZnodeChanges read, List<Entry> entries, List<IncidentEntry> incidents, Optional<String> workloadLimit) {
-    public record Entry(ZnodeChange change, Optional<Client> client, Optional<String> undo) {
-        Map<String, Object> asMap() {
-            return new FieldWriter()
-                    .putAll(change.toMap())
-                    .putIfKnown("client", client.map(Client::asMap))
-                    .putIfKnown("undo", undo)
-                    .toMap();
-        }
-    }
+    public record Entry(@Json(flat = true) ZnodeChange change, Optional<Client> client, Optional<String> undo)
+            implements JsonObject {}
 
     /**
      * @param clients one for each author
      * @param undoPart restores only the path that was asked for, if the incident reaches beyond it
      */
     public record IncidentEntry(
-            ListedIncident listed, List<Optional<Client>> clients, String undo, Optional<String> undoPart) {
-        Map<String, Object> asMap() {
+            ListedIncident listed, List<Optional<Client>> clients, String undo, Optional<String> undoPart)
+            implements JsonObject {
+        @Override
+        public Map<String, Object> toMap() {
             return new FieldWriter()
-                    .putAll(listed.toMap())
+                    .putAll(listed)
                     .put(
                             "authors",
                             IntStream.range(0, clients.size())
                                     .mapToObj(this::author)
                                     .toList())
                     .put("undo", undo)
-                    .putIfKnown("undoPart", undoPart)
+                    .put("undoPart", undoPart)
                     .toMap();
         }
 
@@ -53,7 +50,7 @@ public record PathHistory(
                             .authors()
                             .get(index)
                             .toMap(listed.incident().first()))
-                    .putIfKnown("client", clients.get(index).map(Client::asMap))
+                    .put("client", clients.get(index))
                     .toMap();
         }
     }
@@ -65,13 +62,11 @@ public record PathHistory(
                 .findFirst();
     }
 
-    public Map<String, Object> asMap() {
+    public Map<String, Object> toMap() {
         return new FieldWriter()
-                .putAll(read.toMap())
-                .putIfKnown("incidents", read.incidents().map(_ -> incidents.stream()
-                        .map(IncidentEntry::asMap)
-                        .toList()))
-                .put("changes", entries.stream().map(Entry::asMap).toList())
+                .putAll(read)
+                .put("incidents", read.incidents().map(_ -> incidents))
+                .put("changes", entries)
                 .toMap();
     }
 }

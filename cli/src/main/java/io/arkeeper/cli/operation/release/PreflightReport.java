@@ -3,7 +3,7 @@ package io.arkeeper.cli.operation.release;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.kube.preflight.Check;
 import io.arkeeper.cli.kube.preflight.Check.Fail;
-import java.util.LinkedHashMap;
+import io.arkeeper.core.json.FieldWriter;
 import java.util.List;
 import java.util.Map;
 
@@ -44,18 +44,10 @@ public record PreflightReport(List<Check> checks) {
         return lines.toString();
     }
 
-    public Map<String, Object> asMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("exitCode", exitCode());
-        map.put("checks", checks.stream().map(PreflightReport::asMap).toList());
-        return map;
-    }
-
-    private static Map<String, Object> asMap(Check check) {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("subject", check.subject());
-        map.put("level", check.level());
-        map.put("sentence", check.sentence());
-        return map;
+    public Map<String, Object> toMap() {
+        return new FieldWriter()
+                .put("exitCode", exitCode())
+                .put("checks", checks)
+                .toMap();
     }
 }

@@ -94,9 +94,9 @@ final class ReportCollector {
     private Map<String, Supplier<Map<String, Object>>> top() {
         Top top = new Top(ensemble);
         return new TreeMap<>(Map.of(
-                "top/last-minute.json", () -> top.read(Duration.ofMinutes(1)).asMap(),
-                "top/last-hour.json", () -> top.read(Duration.ofHours(1)).asMap(),
-                "top/series.json", () -> top.series().asMap()));
+                "top/last-minute.json", () -> top.read(Duration.ofMinutes(1)).toMap(),
+                "top/last-hour.json", () -> top.read(Duration.ofHours(1)).toMap(),
+                "top/series.json", () -> top.series().toMap()));
     }
 
     /** A member that crashes again changes what is quoted, so that is read before and after. */
@@ -123,8 +123,8 @@ final class ReportCollector {
                 () -> contents.text("status.txt", diagnosis.status().table(now), false));
         additions.put(
                 "status.json",
-                () -> contents.json("status.json", diagnosis.status().asMap()));
-        additions.put("findings.yaml", () -> contents.yaml("findings.yaml", diagnosis.asMap()));
+                () -> contents.json("status.json", diagnosis.status().toMap()));
+        additions.put("findings.yaml", () -> contents.yaml("findings.yaml", diagnosis.toMap()));
     }
 
     /** The sentence about a manual edit quotes the values of any field. */

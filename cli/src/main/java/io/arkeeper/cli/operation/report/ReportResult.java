@@ -1,7 +1,8 @@
 package io.arkeeper.cli.operation.report;
 
 import io.arkeeper.bundle.oci.Digest;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,34 +23,21 @@ public record ReportResult(
      * @param linesLeftOut lines of a log that may have data
      * @param truncated whether only a part was read or had room
      */
-    public record Entry(String name, int bytes, int masked, int linesLeftOut, boolean truncated) {
-        Map<String, Object> asMap() {
-            return new FieldWriter()
-                    .put("name", name)
-                    .put("bytes", bytes)
-                    .put("masked", masked)
-                    .put("linesLeftOut", linesLeftOut)
-                    .put("truncated", truncated)
-                    .toMap();
-        }
-    }
+    public record Entry(String name, int bytes, int masked, int linesLeftOut, boolean truncated)
+            implements JsonObject {}
 
     /** Something that could not be collected. */
-    public record Missing(String what, String why) {
-        Map<String, Object> asMap() {
-            return new FieldWriter().put("what", what).put("why", why).toMap();
-        }
-    }
+    public record Missing(String what, String why) implements JsonObject {}
 
-    public Map<String, Object> asMap() {
+    public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("file", file.toString())
                 .put("bytes", bytes)
                 .put("digest", digest.toString())
                 .put("sentence", sentence)
                 .put("complete", missing.isEmpty())
-                .put("files", files.stream().map(Entry::asMap).toList())
-                .put("missing", missing.stream().map(Missing::asMap).toList())
+                .put("files", files)
+                .put("missing", missing)
                 .toMap();
     }
 }

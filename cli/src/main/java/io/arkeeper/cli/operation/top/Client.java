@@ -1,7 +1,7 @@
 package io.arkeeper.cli.operation.top;
 
-import io.arkeeper.core.report.FieldWriter;
-import java.util.Map;
+import io.arkeeper.core.json.Json;
+import io.arkeeper.core.json.JsonObject;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,8 @@ public record Client(
         Optional<String> namespace,
         Optional<String> pod,
         Optional<String> workload,
-        boolean uncertain) {
+        @Json(omitEmpty = true) boolean uncertain)
+        implements JsonObject {
 
     /** For a table: {@code search/solr-0 (StatefulSet/solr)} or the address, then the user. Not safe for a terminal. */
     public String text() {
@@ -25,16 +26,5 @@ public record Client(
                 + workload.map(" (%s)"::formatted).orElse("")
                 + (uncertain ? "?" : "")
                 + user.map(" as %s"::formatted).orElse("");
-    }
-
-    public Map<String, Object> asMap() {
-        return new FieldWriter()
-                .put("address", address)
-                .putIfKnown("user", user)
-                .putIfKnown("namespace", namespace)
-                .putIfKnown("pod", pod)
-                .putIfKnown("workload", workload)
-                .putIfKnown("uncertain", Optional.of(true).filter(_ -> uncertain))
-                .toMap();
     }
 }

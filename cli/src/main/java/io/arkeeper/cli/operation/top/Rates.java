@@ -1,6 +1,6 @@
 package io.arkeeper.cli.operation.top;
 
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,14 +27,14 @@ public record Rates(double reads, double writes, double bytes, double missed) {
         return all == 0 ? 0 : Math.min(1, requests() / all);
     }
 
-    Map<String, Object> asMap(double all) {
+    Map<String, Object> toMap(double all) {
         return new FieldWriter()
                 .put("requestsPerSecond", rounded(requests()))
                 .put("readsPerSecond", rounded(reads))
                 .put("writesPerSecond", rounded(writes))
                 .put("bytesPerSecond", rounded(bytes))
                 .put("share", rounded(share(all)))
-                .putIfKnown(
+                .put(
                         "requestsPerSecondAtMost",
                         Optional.of(rounded(requests() + missed)).filter(_ -> !isExact()))
                 .toMap();

@@ -1,8 +1,8 @@
 package io.arkeeper.cli.operation.top;
 
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.ActivityApi;
-import io.arkeeper.core.report.FieldWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,9 +86,9 @@ public record Series(List<Point> points, List<String> unanswered) {
     }
 
     /** Columns of the same length, with {@code null} for what is unknown, as charts take them. */
-    public Map<String, Object> asMap() {
+    public Map<String, Object> toMap() {
         return new FieldWriter()
-                .put("times", points.stream().map(Point::time).toList())
+                .put("times", column(Point::time))
                 .put("stepSeconds", STEP)
                 .put("reads", column(Point::reads))
                 .put("writes", column(Point::writes))
@@ -96,12 +96,12 @@ public record Series(List<Point> points, List<String> unanswered) {
                 .put("connections", column(Point::connections))
                 .put("znodes", column(Point::znodes))
                 .put("watches", column(Point::watches))
-                .put("members", points.stream().map(Point::members).toList())
+                .put("members", column(Point::members))
                 .put("unanswered", unanswered)
                 .toMap();
     }
 
-    private <T> List<T> column(Function<Point, Optional<T>> value) {
-        return points.stream().map(point -> value.apply(point).orElse(null)).toList();
+    private <T> List<T> column(Function<Point, T> value) {
+        return points.stream().map(value).toList();
     }
 }

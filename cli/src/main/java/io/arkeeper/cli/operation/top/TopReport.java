@@ -1,8 +1,8 @@
 package io.arkeeper.cli.operation.top;
 
 import io.arkeeper.cli.operation.data.Subtrees;
-import io.arkeeper.core.report.FieldWriter;
-import io.arkeeper.core.report.Subtree;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,27 +36,27 @@ public record TopReport(
      * @param topPath a path that got at least a fifth of its requests
      */
     public record ClientLoad(Client client, int sessions, Rates rates, Optional<String> topPath) {
-        Map<String, Object> asMap(double all) {
+        Map<String, Object> toMap(double all) {
             return new FieldWriter()
-                    .put("client", client.asMap())
+                    .put("client", client)
                     .put("sessions", sessions)
-                    .putAll(rates.asMap(all))
-                    .putIfKnown("topPath", topPath)
+                    .putAll(rates.toMap(all))
+                    .put("topPath", topPath)
                     .toMap();
         }
     }
 
     public record PathLoad(String path, Rates rates) {
-        Map<String, Object> asMap(double all) {
-            return new FieldWriter().put("path", path).putAll(rates.asMap(all)).toMap();
+        Map<String, Object> toMap(double all) {
+            return new FieldWriter().put("path", path).putAll(rates.toMap(all)).toMap();
         }
     }
 
     /** A session with the number of its watches or ephemeral nodes. */
     public record Holder(Client client, String session, String member, long count) {
-        Map<String, Object> asMap(String counted) {
+        Map<String, Object> toMap(String counted) {
             return new FieldWriter()
-                    .put("client", client.asMap())
+                    .put("client", client)
                     .put("session", session)
                     .put("member", member)
                     .put(counted, count)
@@ -74,63 +74,56 @@ public record TopReport(
             Instant at,
             boolean hasExpired,
             long ephemerals,
-            List<String> ephemeralPaths) {
+            List<String> ephemeralPaths)
+            implements JsonObject {
         public String reason() {
             return hasExpired ? "expired" : "closed";
         }
 
-        Map<String, Object> asMap() {
-            return new FieldWriter()
-                    .putIfKnown("client", client.map(Client::asMap))
-                    .put("session", session)
-                    .put("at", at.toString())
-                    .put("reason", reason())
-                    .put("ephemerals", ephemerals)
-                    .put("ephemeralPaths", ephemeralPaths)
+        @Override
+        public Map<String, Object> toMap() {
+            return FieldWriter.of(this, Map.of("hasExpired", new FieldWriter().put("reason", reason())))
                     .toMap();
         }
     }
 
-    public Map<String, Object> asMap() {
+    public Map<String, Object> toMap() {
         return new FieldWriter()
-                .put("from", from.toString())
-                .put("to", to.toString())
+                .put("from", from)
+                .put("to", to)
                 .put("unanswered", unanswered)
                 .put(
                         "shorter",
                         shorter.entrySet().stream()
                                 .map(member -> new FieldWriter()
                                         .put("member", member.getKey())
-                                        .put("since", member.getValue().toString())
-                                        .toMap())
+                                        .put("since", member.getValue()))
                                 .toList())
                 .put("notes", notes)
                 .put("requestsPerSecond", Rates.rounded(requestsPerSecond))
                 .put(
                         "clients",
                         clients.stream()
-                                .map(client -> client.asMap(requestsPerSecond))
+                                .map(client -> client.toMap(requestsPerSecond))
                                 .toList())
                 .put(
                         "paths",
                         paths.stream()
-                                .map(path -> path.asMap(requestsPerSecond))
+                                .map(path -> path.toMap(requestsPerSecond))
                                 .toList())
                 .put(
                         "watchers",
-                        watchers.stream().map(holder -> holder.asMap("watches")).toList())
+                        watchers.stream().map(holder -> holder.toMap("watches")).toList())
                 .put(
                         "ephemerals",
                         ephemerals.stream()
-                                .map(holder -> holder.asMap("ephemerals"))
+                                .map(holder -> holder.toMap("ephemerals"))
                                 .toList())
-                .put("largest", subtrees.largest().stream().map(Subtree::asMap).toList())
-                .put("growing", subtrees.growing().stream().map(Subtree::asMap).toList())
-                .putIfKnown("subtreesFrom", subtrees.from().map(Instant::toString))
-                .putIfKnown("subtreesTo", subtrees.to().map(Instant::toString))
-                .put(
-                        "endedSessions",
-                        endedSessions.stream().map(EndedSession::asMap).toList())
+                .put("largest", subtrees.largest())
+                .put("growing", subtrees.growing())
+                .put("subtreesFrom", subtrees.from())
+                .put("subtreesTo", subtrees.to())
+                .put("endedSessions", endedSessions)
                 .toMap();
     }
 }

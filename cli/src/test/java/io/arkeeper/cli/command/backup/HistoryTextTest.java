@@ -228,12 +228,12 @@ final class HistoryTextTest {
                                 List.of(GAP),
                                 Optional.of(EMPTIED),
                                 new PathHistory.Entry(CHANGE, Optional.of(CLIENT), Optional.of("undo")))
-                        .asMap()))
+                        .toMap()))
                 .isEqualTo(JsonFields.documented("history"));
-        assertThat(JsonFields.of(behind().asMap())).isEqualTo(JsonFields.documented("history --at"));
-        assertThat(JsonFields.of(difference.asMap())).isEqualTo(JsonFields.documented("history --diff"));
-        assertThat(ZnodeChange.from(Tree.of("a change", CHANGE.toMap()))).isEqualTo(CHANGE);
+        assertThat(JsonFields.of(behind().toMap())).isEqualTo(JsonFields.documented("history --at"));
+        assertThat(JsonFields.of(difference.toMap())).isEqualTo(JsonFields.documented("history --diff"));
+        assertThat(Tree.of("a change", CHANGE.toMap()).as(ZnodeChange.class)).isEqualTo(CHANGE);
         ZnodeChanges read = history(List.of(), Optional.of(EMPTIED)).read();
-        assertThat(ZnodeChanges.from(Tree.of("the changes", read.toMap()))).isEqualTo(read);
+        assertThat(Tree.of("the changes", read.toMap()).as(ZnodeChanges.class)).isEqualTo(read);
     }
 }

@@ -46,19 +46,19 @@ final class JsonOutputTest {
                         .member(4, Views.with(Views.leads(5, 5), "backup", BackupRemarksTest.FAILING.toMap()))
                         .take())
                 .report();
-        Set<String> printed = JsonFields.of(inCluster.asMap());
-        printed.addAll(JsonFields.of(LocalStatusTest.troubled().asMap()));
+        Set<String> printed = JsonFields.of(inCluster.toMap());
+        printed.addAll(JsonFields.of(LocalStatusTest.troubled().toMap()));
 
         assertThat(printed)
                 .isEqualTo(ManualPage.of("commands.md")
                         .section("### JSON of status")
                         .fields(0));
-        Map<String, Object> full = inCluster.asMap();
+        Map<String, Object> full = inCluster.toMap();
         full.replace("remarks", List.of()); // other tests have these sentences
         GoldenJson.assertWritten(
                 "command-status",
                 full,
-                new ClusterStatus(Snapshots.of(1).take()).report().asMap());
+                new ClusterStatus(Snapshots.of(1).take()).report().toMap());
     }
 
     @Test

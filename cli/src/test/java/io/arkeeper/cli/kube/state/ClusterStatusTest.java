@@ -79,7 +79,7 @@ final class ClusterStatusTest {
         assertThat(status.table(Snapshots.NOW))
                 .contains("myzk-zookeeper-observer-1  node1  yes    observer")
                 .endsWith("3 of 3 voters serve, so the ensemble can lose one. 2 of 2 observers serve.\n");
-        assertThat(status.asMap()).containsEntry("voters", 3).containsEntry("observers", 2);
+        assertThat(status.toMap()).containsEntry("voters", 3).containsEntry("observers", 2);
     }
 
     @Test
@@ -99,7 +99,7 @@ final class ClusterStatusTest {
                 5 voters are wanted, 3 vote.
                 membership: waiting for myzk-zookeeper-3 (not connected), myzk-zookeeper-4 (catching up): a member votes only once it is in sync.
                 """);
-        assertThat(status.asMap())
+        assertThat(status.toMap())
                 .containsEntry("wanted", Map.of("voters", 5, "observers", 0))
                 .containsEntry(
                         "membership",
@@ -137,7 +137,7 @@ final class ClusterStatusTest {
                 .endsWith(
                         "1 voter is wanted, 3 vote.\nmembership: removing voter myzk-zookeeper-1 (id 2): it is no longer"
                                 + " wanted; voters shrink from 3 to 2.\n");
-        assertThat((List<?>) status.asMap().get("members"))
+        assertThat((List<?>) status.toMap().get("members"))
                 .extracting(member -> String.valueOf(((Map<?, ?>) member).get("leaving")))
                 .containsExactly("false", "true", "true");
     }
@@ -205,7 +205,7 @@ final class ClusterStatusTest {
                 .isEqualTo("2 of 3 members did not answer within 2 s, though their pods are ready (myzk-zookeeper-1,"
                         + " myzk-zookeeper-2): whether there is a quorum is not known; 1 of 3 voters is known to serve,"
                         + " 2 are needed.");
-        assertThat(status.asMap())
+        assertThat(status.toMap())
                 .containsEntry("exitCode", ExitCode.TOO_LATE)
                 .containsEntry("unheard", List.of("myzk-zookeeper-1", "myzk-zookeeper-2"));
     }
@@ -252,7 +252,7 @@ final class ClusterStatusTest {
     void aMemberWithoutDataHasNoLag() {
         MemberReport joining = Views.withZxid(Views.follows(1, 3), "0xffffffffffffffff"); // ZooKeeper's -1
 
-        Map<String, Object> map = status(Snapshots.of(3).member(0, joining)).asMap();
+        Map<String, Object> map = status(Snapshots.of(3).member(0, joining)).toMap();
 
         assertThat(((List<?>) map.get("members")).getFirst().toString())
                 .contains("zxid=0xffffffffffffffff")
@@ -287,7 +287,7 @@ final class ClusterStatusTest {
         assertThat(status.remarks())
                 .containsExactly("2 objects differ from what the release applied: Service/myzk-zookeeper,"
                         + " ConfigMap/myzk-zookeeper; run `doctor` for details.");
-        assertThat(status.asMap())
+        assertThat(status.toMap())
                 .containsEntry("edited", List.of("Service/myzk-zookeeper", "ConfigMap/myzk-zookeeper"));
         assertThat(status(Snapshots.of(3).edit("replicas", "3", "2")).remarks())
                 .containsExactly(
@@ -298,7 +298,7 @@ final class ClusterStatusTest {
     @Test
     void forPrograms() throws IOException {
         Map<String, Object> map =
-                JSON.std.mapFrom(JSON.std.asString(status(Snapshots.of(3)).asMap()));
+                JSON.std.mapFrom(JSON.std.asString(status(Snapshots.of(3)).toMap()));
 
         assertThat(map)
                 .containsOnlyKeys(

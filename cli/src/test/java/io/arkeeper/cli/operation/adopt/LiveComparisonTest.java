@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.adopt.OldReading;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
 import java.time.Duration;
 import java.util.HashMap;
@@ -61,7 +62,8 @@ final class LiveComparisonTest {
         Map<String, Object> fields = new HashMap<>(Map.of("name", "zk-0", "ready", true, "epoch", 2, "zxid", zxid));
         fields.putAll(Map.of("znodes", znodes, "adoption", Map.of("phase", "FOLLOWING", "old", old)));
         fields.put("differsSince", differsSince);
-        AdoptionState state = new AdoptionState(List.of("zk-0"), Map.of("zk-0", MemberReport.fromMap(fields)));
+        AdoptionState state = new AdoptionState(
+                List.of("zk-0"), Map.of("zk-0", Tree.strict(fields).as(MemberReport.class)));
         String answers = answer(version, oldZxid, mode).repeat(2);
 
         LiveComparison.Result result =

@@ -35,8 +35,8 @@ final class DataJsonTest {
 
         assertWrittenAndRead(
                 "console-znode",
-                Znode::asMap,
-                json -> Znode.from("/a", answer(json).requiredText("data"), answer(json)),
+                Znode::toMap,
+                json -> answer(json).as(Znode.class),
                 new Znode("/a", "AQI=", 2, 3, CREATED, MODIFIED, "0x4", "0x5", 6, Optional.of("0x7"), acl),
                 EMPTY);
     }
@@ -45,8 +45,8 @@ final class DataJsonTest {
     void children() {
         assertWrittenAndRead(
                 "console-children",
-                ChildrenPage::asMap,
-                json -> ChildrenPage.from("/a", answer(json)),
+                ChildrenPage::toMap,
+                json -> answer(json).as(ChildrenPage.class),
                 new ChildrenPage("/a", 300, List.of(new ChildrenPage.Child("b", 1, 2, true)), Optional.of("c")),
                 new ChildrenPage("/a", 0, List.of(), empty()));
     }
@@ -55,19 +55,19 @@ final class DataJsonTest {
     void deletion() {
         assertWrittenAndRead(
                 "console-deletion",
-                Deletion::asMap,
-                json -> Deletion.from("/a", answer(json)),
+                Deletion::toMap,
+                json -> answer(json).as(Deletion.class),
                 new Deletion("/a", 2, 1, List.of("/a", "/a/b"), true, "ff"),
                 new Deletion("/a", 0, 0, List.of(), false, ""));
-        assertWritten("console-deleted", new Deleted("/a", 2, true).asMap(), new Deleted("/a", 0, false).asMap());
+        assertWritten("console-deleted", new Deleted("/a", 2, true).toMap(), new Deleted("/a", 0, false).toMap());
     }
 
     @Test
     void subtrees() {
         assertWrittenAndRead(
                 "subtrees",
-                Subtrees::asMap,
-                json -> Subtrees.from(answer(json)),
+                Subtrees::toMap,
+                json -> answer(json).as(Subtrees.class),
                 new Subtrees(Optional.of(CREATED), Optional.of(MODIFIED), List.of(UNCHANGED), List.of(GROWN)),
                 new Subtrees(empty(), empty(), List.of(), List.of()));
     }
@@ -78,17 +78,17 @@ final class DataJsonTest {
 
         assertWritten(
                 "console-search",
-                new SearchResult(znodes, 8, true).asMap(),
-                new SearchResult(List.of(), 0, false).asMap());
+                new SearchResult(znodes, 8, true).toMap(),
+                new SearchResult(List.of(), 0, false).toMap());
         assertWritten(
                 "console-sizes",
-                new Sizes("/a", 8, 9, List.of(UNCHANGED), znodes).asMap(),
-                new Sizes("/a", 1, 0, List.of(), List.of()).asMap());
+                new Sizes("/a", 8, 9, List.of(UNCHANGED), znodes).toMap(),
+                new Sizes("/a", 1, 0, List.of(), List.of()).toMap());
     }
 
     @Test
     void write() {
         assertWritten(
-                "console-write", new WriteResult.Conflict(EMPTY).asMap(), new WriteResult.Written("/a", 4).asMap());
+                "console-write", new WriteResult.Conflict(EMPTY).toMap(), new WriteResult.Written("/a", 4).toMap());
     }
 }

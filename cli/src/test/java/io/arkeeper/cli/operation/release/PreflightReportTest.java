@@ -13,6 +13,6 @@ final class PreflightReportTest {
     void thePageListsItsFields() {
         PreflightReport report = new PreflightReport(List.of(new Check.Ok("nodes", "three")));
 
-        assertThat(JsonFields.of(report.asMap())).isEqualTo(JsonFields.documented("preflight"));
+        assertThat(JsonFields.of(report.toMap())).isEqualTo(JsonFields.documented("preflight"));
     }
 }

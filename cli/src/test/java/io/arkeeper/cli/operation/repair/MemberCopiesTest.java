@@ -8,6 +8,7 @@ import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.testing.HeardSentences;
 import io.arkeeper.cli.testing.NoEnsemble;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -83,7 +84,8 @@ final class MemberCopiesTest {
     }
 
     private void requireKept(HttpGet.Answer answer, int exitCode) {
-        MemberReport member = MemberReport.fromMap(Map.of("name", "zk-0", "disk", Map.of("path", "/data")));
+        MemberReport member = Tree.strict(Map.of("name", "zk-0", "disk", Map.of("path", "/data")))
+                .as(MemberReport.class);
         new MemberCopies(new OneMember(answer, exitCode)).requireKept(List.of(member), said);
     }
 

@@ -33,7 +33,7 @@ final class SeriesTest {
         SequencedMap<String, Tree> answers = new TreeMap<>(
                 Map.of("a", Tree.strict(Map.of("buckets", ofOne)), "b", Tree.strict(Map.of("buckets", ofOther))));
         return Series.of(new MemberAnswers(answers, new TreeMap<>(Map.of("c", "silent"))))
-                .asMap();
+                .toMap();
     }
 
     @Test

@@ -106,7 +106,7 @@ final class HistoryTask {
     }
 
     Map<String, Object> content() throws IOException {
-        return content("at", new PathState(scope, progress)).asMap();
+        return content("at", new PathState(scope, progress)).toMap();
     }
 
     Map<String, Object> difference() throws IOException {
@@ -124,7 +124,7 @@ final class HistoryTask {
         }
         List<PastDifference.Entry> entries = one.differencesTo(other);
         int shown = Math.min(limit(), entries.size());
-        return new PastDifference(from, to, entries.subList(0, shown), entries.size() - shown).asMap();
+        return new PastDifference(from, to, entries.subList(0, shown), entries.size() - shown).toMap();
     }
 
     private PastContent content(String option, PathState subtree) throws IOException {

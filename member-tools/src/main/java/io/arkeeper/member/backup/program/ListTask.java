@@ -2,7 +2,7 @@ package io.arkeeper.member.backup.program;
 
 import io.arkeeper.core.backup.Verification;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.Inventory;
@@ -23,7 +23,7 @@ record ListTask(Archive archive) {
                         "ranges",
                         inventory.periods().stream().map(ListTask::fields).toList())
                 .put("target", archive.toString())
-                .putIfKnown(
+                .put(
                         "verification",
                         Verification.last(archive.verifications(), catalog.now())
                                 .map(last -> new FieldWriter()

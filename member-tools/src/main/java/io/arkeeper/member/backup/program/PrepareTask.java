@@ -6,7 +6,7 @@ import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.core.identity.BackupOwner;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.Replay;

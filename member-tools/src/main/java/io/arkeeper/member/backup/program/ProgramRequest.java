@@ -64,7 +64,7 @@ record ProgramRequest(Map<String, Object> fields) {
 
     /** What the ensemble holds; commands of version 0.1.0 do not tell it. */
     Optional<PresentData> present() {
-        return Tree.strict(fields).child("present").map(PresentData::from);
+        return Tree.strict(fields).child("present").map(each -> each.as(PresentData.class));
     }
 
     /** As the user sees it: by the command's clock, and with what the leader knows. */

@@ -4,7 +4,7 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.Loss;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.disk.DiskPaths;
@@ -144,7 +144,7 @@ record UnsavedData(long saved, Optional<Position> end, Optional<Loss> loss, Prog
     Map<String, Object> fields() {
         return new FieldWriter()
                 .put("saved", saved)
-                .putIfKnown("loss", loss.map(Loss::sentence))
+                .put("loss", loss.map(Loss::sentence))
                 .toMap();
     }
 

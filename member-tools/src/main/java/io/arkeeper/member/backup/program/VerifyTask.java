@@ -4,7 +4,7 @@ import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ArchivedSnapshot;
 import io.arkeeper.core.backup.Outline;
 import io.arkeeper.core.backup.Verification;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.DamagedBackup;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.ProgramLine;
-import io.arkeeper.core.report.FieldWriter;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.Replay;

@@ -158,7 +158,7 @@ final class HistoryIT {
     }
 
     private ZnodeChanges changes(String path, Map<String, Object> more) throws Exception {
-        return ZnodeChanges.from(result("changes", path, more));
+        return result("changes", path, more).as(ZnodeChanges.class);
     }
 
     /** The oldest first. */
@@ -167,7 +167,8 @@ final class HistoryIT {
     }
 
     private Optional<String> content(String path, long zxid) throws Exception {
-        return PastContent.from(result("content", path, Map.of("at", Zxid.text(zxid))))
+        return result("content", path, Map.of("at", Zxid.text(zxid)))
+                .as(PastContent.class)
                 .znode()
                 .map(znode -> new String(znode.data(), UTF_8));
     }
@@ -358,10 +359,11 @@ final class HistoryIT {
                     .isEqualTo(Optional.ofNullable(moment.getValue().get("/app/a"))
                             .map(state -> state.substring(0, state.indexOf('|'))));
             Map.Entry<Long, Map<String, String>> first = seen.firstEntry();
-            assertThat(PastDifference.from(result(
+            assertThat(result(
                                     "difference",
                                     "/app",
-                                    Map.of("since", Zxid.text(first.getKey()), "until", Zxid.text(moment.getKey()))))
+                                    Map.of("since", Zxid.text(first.getKey()), "until", Zxid.text(moment.getKey())))
+                            .as(PastDifference.class)
                             .differences()
                             .stream()
                             .map(PastDifference.Entry::path)

@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup.program;
 
+import io.arkeeper.core.json.Tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
@@ -59,7 +60,7 @@ final class PathDialogueIT extends PathRestoreFixture {
         for (ProgramLine line :
                 lines.lines().flatMap(text -> ProgramLine.parse(text).stream()).toList()) {
             if (line.kind() == ProgramLine.Kind.DIFFERENCES) {
-                parts.add(PathDifferences.from(JSON.std.mapFrom(line.text())));
+                parts.add(Tree.strict(JSON.std.mapFrom(line.text())).as(PathDifferences.class));
             }
         }
         return parts;

@@ -9,16 +9,16 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.MemberDistribution;
-import io.arkeeper.cli.operation.data.ChildrenPage;
 import io.arkeeper.cli.operation.data.Deleted;
-import io.arkeeper.cli.operation.data.Deletion;
 import io.arkeeper.cli.operation.data.SearchResult;
 import io.arkeeper.cli.operation.data.Sizes;
 import io.arkeeper.cli.operation.data.WriteResult;
-import io.arkeeper.cli.operation.data.Znode;
-import io.arkeeper.cli.operation.data.ZnodeSize;
 import io.arkeeper.cli.operation.data.Znodes;
-import io.arkeeper.core.report.Subtree;
+import io.arkeeper.core.data.ChildrenPage;
+import io.arkeeper.core.data.DeletionPreview;
+import io.arkeeper.core.data.Subtree;
+import io.arkeeper.core.data.ZnodeDetails;
+import io.arkeeper.core.data.ZnodeSize;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -130,11 +130,11 @@ final class ZnodesST {
 
         znodes.create("/closed/配置", "<b>".getBytes(UTF_8));
         znodes.write("/closed/配置", "值".getBytes(UTF_8), 0);
-        Znode read = znodes.znode("/closed/配置");
+        ZnodeDetails read = znodes.znode("/closed/配置");
         znodes.delete("/closed", znodes.deletionOf("/closed").fingerprint());
 
         assertThat(read.content()).asString(UTF_8).isEqualTo("值");
-        assertThat(read.acl()).containsExactly(new Znode.Grant("digest", "app:x", "r"));
+        assertThat(read.acl()).containsExactly(new ZnodeDetails.Grant("digest", "app:x", "r"));
         await().untilAsserted(() -> {
             String log = ensemble.log(ensemble.pod(0));
             assertThat(log.lines().filter(line -> line.contains("for 张三: ")))
@@ -149,7 +149,7 @@ final class ZnodesST {
     @Test
     void aWriteOverAnotherVersionIsAConflict() throws Exception {
         znodes.create("/edited", NONE);
-        Znode first = znodes.znode("/edited");
+        ZnodeDetails first = znodes.znode("/edited");
         client.setData("/edited", new byte[] {7}, 0);
 
         assertThat(znodes.write("/edited", new byte[] {8}, 0))
@@ -181,7 +181,7 @@ final class ZnodesST {
             refused(() -> znodes.delete("/doomed", listed), "nothing was deleted");
         }
 
-        Deletion deletion = znodes.deletionOf("/doomed");
+        DeletionPreview deletion = znodes.deletionOf("/doomed");
         assertThat(deletion.first()).startsWith("/doomed", "/doomed/n00000").hasSize(20);
         assertThat(deletion.atomic()).isFalse();
         assertThat(znodes.delete("/doomed", deletion.fingerprint())).isEqualTo(new Deleted("/doomed", 2501, false));

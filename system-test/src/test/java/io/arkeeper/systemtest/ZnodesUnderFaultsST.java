@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.operation.data.Sizes;
 import io.arkeeper.cli.operation.data.Znodes;
+import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.core.report.Subtree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

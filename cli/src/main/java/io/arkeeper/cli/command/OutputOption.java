@@ -1,9 +1,7 @@
 package io.arkeeper.cli.command;
 
-import com.fasterxml.jackson.jr.ob.JSON;
-import java.io.IOException;
+import io.arkeeper.cli.text.JsonText;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
@@ -25,13 +23,7 @@ public final class OutputOption {
      * @param text ends with a line end
      */
     public String render(Supplier<?> json, Supplier<String> text) {
-        try {
-            return isJson()
-                    ? JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(json.get()) + System.lineSeparator()
-                    : text.get();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return isJson() ? JsonText.indented(json.get()) + System.lineSeparator() : text.get();
     }
 
     public void print(PrintWriter out, Supplier<?> json, Supplier<String> text) {

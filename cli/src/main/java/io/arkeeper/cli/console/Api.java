@@ -6,7 +6,6 @@ import io.arkeeper.cli.ensemble.status.StatusReport;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
-import io.arkeeper.cli.operation.backup.BackupList;
 import io.arkeeper.cli.operation.backup.BackupSource;
 import io.arkeeper.cli.operation.backup.BackupTasks;
 import io.arkeeper.cli.operation.data.WriteResult;
@@ -17,6 +16,7 @@ import io.arkeeper.cli.operation.top.Top;
 import io.arkeeper.cli.operation.top.TopReport;
 import io.arkeeper.core.Printable;
 import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,19 +32,21 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
 
     Map<String, Object> answer(Request request, JsonLines progress) throws IOException, InterruptedException {
         return switch (request.method()) {
-            case "GET" -> renewed.use(operations -> read(operations, request, progress));
+            case "GET" ->
+                renewed.use(operations -> read(operations, request, progress)).toMap();
             case "POST" -> {
                 if (!settings.writable()) {
                     throw new Refusal(403, "this console is read-only; start it with --write to change znodes");
                 }
                 Tree body = request.body();
-                yield renewed.use(operations -> change(operations.znodes(), request.path(), body));
+                yield renewed.use(operations -> change(operations.znodes(), request.path(), body))
+                        .toMap();
             }
             default -> throw new Refusal(405, "the console takes only GET and POST");
         };
     }
 
-    private Map<String, Object> read(Operations operations, Request request, JsonLines progress)
+    private JsonObject read(Operations operations, Request request, JsonLines progress)
             throws IOException, InterruptedException {
         Ensemble ensemble = operations.ensemble();
         Znodes znodes = operations.znodes();
@@ -55,25 +57,21 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
                         .put("place", ensemble.place())
                         .put("writable", settings.writable())
                         .put("command", settings.command())
-                        .put("options", ensemble.options())
-                        .toMap();
+                        .put("options", ensemble.options());
             case "/api/status" -> status(ensemble);
-            case "/api/findings" -> ensemble.diagnose().toMap();
-            case "/api/series" -> operations.top().series().toMap();
-            case "/api/top" -> top(operations.top(), request).toMap();
+            case "/api/findings" -> ensemble.diagnose();
+            case "/api/series" -> operations.top().series();
+            case "/api/top" -> top(operations.top(), request);
             case "/api/children" ->
                 znodes.children(
-                                request.text("path"),
-                                request.optional("after"),
-                                request.optional("filter").orElse(""))
-                        .toMap();
+                        request.text("path"),
+                        request.optional("after"),
+                        request.optional("filter").orElse(""));
             case "/api/znode" -> znode(znodes, request.text("path"));
             case "/api/search" ->
-                znodes.search(request.text("path"), request.text("text"), request.isSet("inData"), progress::visited)
-                        .toMap();
-            case "/api/sizes" ->
-                znodes.sizes(request.text("path"), progress::visited).toMap();
-            case "/api/deletion" -> znodes.deletionOf(request.text("path")).toMap();
+                znodes.search(request.text("path"), request.text("text"), request.isSet("inData"), progress::visited);
+            case "/api/sizes" -> znodes.sizes(request.text("path"), progress::visited);
+            case "/api/deletion" -> znodes.deletionOf(request.text("path"));
             case "/api/history" ->
                 history(ensemble, progress)
                         .changes(
@@ -81,25 +79,22 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
                                 request.isSet("below"),
                                 Optional.empty(),
                                 request.optional("to"),
-                                CHANGES)
-                        .toMap();
+                                CHANGES);
             case "/api/difference" ->
                 history(ensemble, progress)
                         .inTimeline(Math.toIntExact(request.number("timeline")))
-                        .difference(request.text("path"), request.text("from"), request.text("to"))
-                        .toMap();
-            case "/api/backup" ->
-                BackupList.read(tasks(ensemble, progress), false).toMap();
+                        .difference(request.text("path"), request.text("from"), request.text("to"));
+            case "/api/backup" -> tasks(ensemble, progress).list(false);
             default -> throw unknown();
         };
     }
 
-    private Map<String, Object> status(Ensemble ensemble) {
+    private JsonObject status(Ensemble ensemble) {
         StatusReport status = ensemble.status();
         if (status.quorum().filter(quorum -> !quorum.unheard().pods().isEmpty()).isPresent()) {
             renewed.expire(ensemble); // its port-forwards may have ended
         }
-        return status.toMap();
+        return status;
     }
 
     private History history(Ensemble ensemble, Listener progress) {
@@ -117,40 +112,35 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
     }
 
     /** The page leads from a path that has no znode to its history. */
-    private static Map<String, Object> znode(Znodes znodes, String path) {
+    private static JsonObject znode(Znodes znodes, String path) {
         try {
-            return znodes.znode(path).toMap();
+            return znodes.znode(path);
         } catch (CommandFailure e) {
             if (e.exitCode() != ExitCode.BAD_INPUT) {
                 throw e;
             }
-            return Map.of("exists", false);
+            return new FieldWriter().put("exists", false);
         }
     }
 
-    private Map<String, Object> change(Znodes znodes, String route, Tree body) {
+    private JsonObject change(Znodes znodes, String route, Tree body) {
         String path = body.requiredText("path");
         return switch (route) {
             case "/api/write" -> write(znodes, path, body);
-            case "/api/create" ->
-                told("created", path, znodes.create(path, data(body)).toMap());
-            case "/api/delete" ->
-                told(
-                        "deleted",
-                        path,
-                        znodes.delete(path, body.requiredText("fingerprint")).toMap());
+            case "/api/create" -> told("created", path, znodes.create(path, data(body)));
+            case "/api/delete" -> told("deleted", path, znodes.delete(path, body.requiredText("fingerprint")));
             default -> throw unknown();
         };
     }
 
-    private Map<String, Object> write(Znodes znodes, String path, Tree body) {
+    private JsonObject write(Znodes znodes, String path, Tree body) {
         int version = body.required("version", Tree::integer);
         String czxid = body.requiredText("czxid");
         WriteResult result = znodes.write(path, data(body), version, Optional.of(czxid));
-        return result instanceof WriteResult.Written ? told("wrote", path, result.toMap()) : result.toMap();
+        return result instanceof WriteResult.Written ? told("wrote", path, result) : result;
     }
 
-    private Map<String, Object> told(String verb, String path, Map<String, Object> result) {
+    private JsonObject told(String verb, String path, JsonObject result) {
         listener.step(verb + " " + Printable.of(path));
         return result;
     }

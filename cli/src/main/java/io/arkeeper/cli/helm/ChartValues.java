@@ -1,11 +1,9 @@
 package io.arkeeper.cli.helm;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,13 +30,8 @@ public record ChartValues(List<String> documents) {
 
     /** Values as Helm records them. */
     public static ChartValues of(Map<String, ?> values) {
-        try {
-            // null removes a default
-            return new ChartValues(
-                    List.of(JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(values)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        // null removes a default
+        return new ChartValues(List.of(JsonText.withNulls(values)));
     }
 
     /** These values, overridden by others. */

@@ -2,6 +2,7 @@ package io.arkeeper.cli.local;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.WantedMembers;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.io.AtomicFile;
 import io.arkeeper.core.json.Json;
 import io.arkeeper.core.json.JsonObject;
@@ -91,8 +92,7 @@ public record Instance(
     }
 
     public void write(Path file) throws IOException {
-        AtomicFile.writePrivate(
-                file, JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(toMap()) + System.lineSeparator());
+        AtomicFile.writePrivate(file, JsonText.indented(toMap()) + System.lineSeparator());
     }
 
     /** Empty if nothing was ever started there. */

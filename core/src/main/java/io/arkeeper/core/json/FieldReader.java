@@ -73,10 +73,13 @@ record FieldReader(Tree parent, String key, Json options) {
                 .map(constant -> FieldWriter.json(constant, false))
                 .toList();
         int index = labels.indexOf(parent.requiredText(key));
-        return parent.parse(key, "one of " + labels, () -> constants[index]);
+        if (index < 0) {
+            throw parent.wrong(key, parent.requiredText(key), "one of " + labels);
+        }
+        return constants[index];
     }
 
     private <T> T required(Optional<T> value) {
-        return parent.required(key, (_, _) -> value);
+        return value.orElseThrow(() -> parent.missing(key));
     }
 }

@@ -230,11 +230,11 @@ public final class Tree {
         return path + separator + key;
     }
 
-    private RuntimeException missing(String key) {
+    RuntimeException missing(String key) {
         return refusal.apply(at(key) + " is missing");
     }
 
-    private RuntimeException wrong(String key, Object found, String expected) {
+    RuntimeException wrong(String key, Object found, String expected) {
         return refusal.apply("%s is %s, expected %s".formatted(at(key), found, expected));
     }
 

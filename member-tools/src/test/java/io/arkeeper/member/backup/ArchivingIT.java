@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.backup.BackupList;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.backup.Verification;
@@ -286,7 +287,7 @@ final class ArchivingIT {
         assertThat(restored(new Moment.AtTime(before))).isEqualTo(notArchived);
         assertThat(new Inventory(archive.catalog(), Long.MAX_VALUE).periods())
                 .extracting(Inventory.Period::followedBy)
-                .containsExactly(Inventory.After.GAP, Inventory.After.NOTHING);
+                .containsExactly(BackupList.After.GAP, BackupList.After.NOTHING);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
+import io.arkeeper.core.backup.BackupList;
 import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.Verification;
@@ -133,7 +134,7 @@ final class HardTimesIT {
         assertRefused(copy(), unsaved, "does not have the moment", Zxid.text(last));
         assertThat(new Inventory(copy(), Long.MAX_VALUE).periods())
                 .extracting(Inventory.Period::followedBy)
-                .containsExactly(Inventory.After.GAP, Inventory.After.NOTHING);
+                .containsExactly(BackupList.After.GAP, BackupList.After.NOTHING);
     }
 
     @Test
@@ -375,7 +376,7 @@ final class HardTimesIT {
                         znodes -> assertThat(znodes).startsWith("znodes of the snapshot"));
         assertThat(all.periods())
                 .extracting(Inventory.Period::followedBy)
-                .containsExactly(Inventory.After.GAP, Inventory.After.NOTHING);
+                .containsExactly(BackupList.After.GAP, BackupList.After.NOTHING);
         assertThat(List.of(all.checkedAll(), new Inventory(copy(), 1).checkedAll()))
                 .containsExactly(true, false);
     }

@@ -112,14 +112,10 @@ public final class Activity implements AutoCloseable {
             if (to == now && from <= now) {
                 touched.add(open.until(now, holdings.get()));
             }
-            fields.put("from", text(from))
-                    .put("to", text(to))
-                    .put(
-                            "since",
-                            text(
-                                    buckets.isEmpty()
-                                            ? open.from()
-                                            : buckets.getFirst().from()))
+            long since = buckets.isEmpty() ? open.from() : buckets.getFirst().from();
+            fields.put("from", Instant.ofEpochMilli(from))
+                    .put("to", Instant.ofEpochMilli(to))
+                    .put("since", Instant.ofEpochMilli(since))
                     .putAll(sessions.endedAsMap(Instant.ofEpochMilli(from), Instant.ofEpochMilli(to)));
         }
         return fields.put("requests", sum(touched, bucket -> bucket.reads() + bucket.writes()))
@@ -128,7 +124,7 @@ public final class Activity implements AutoCloseable {
                         "clients",
                         Ranking.sum(touched.stream().map(Bucket::clients).toList())
                                 .kept(CLIENTS)
-                                .asMap(Caller::asMap))
+                                .asMap(Caller::toMap))
                 .put(
                         "paths",
                         Ranking.sum(touched.stream().map(Bucket::paths).toList())
@@ -139,7 +135,7 @@ public final class Activity implements AutoCloseable {
                         touched.reversed().stream()
                                 .findFirst()
                                 .flatMap(Bucket::holdings)
-                                .map(Holdings::holdersAsMap))
+                                .map(Holdings::holders))
                 .toMap();
     }
 
@@ -155,10 +151,6 @@ public final class Activity implements AutoCloseable {
 
     private static long sum(List<Bucket> buckets, ToLongFunction<Bucket> value) {
         return buckets.stream().mapToLong(value).sum();
-    }
-
-    private static String text(long millis) {
-        return Instant.ofEpochMilli(millis).toString();
     }
 
     @Override

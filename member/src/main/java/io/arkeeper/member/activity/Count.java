@@ -112,8 +112,8 @@ final class Count<K> {
                 .put("bytes", bytes)
                 .put("missed", missed)
                 .put("sessions", sessions)
-                .put("first", Instant.ofEpochMilli(first).toString())
-                .put("last", Instant.ofEpochMilli(last).toString())
+                .put("first", Instant.ofEpochMilli(first))
+                .put("last", Instant.ofEpochMilli(last))
                 .put("topPath", topPath().map(Map.Entry::getKey))
                 .put("topPathRequests", topPath().map(Map.Entry::getValue))
                 .toMap();

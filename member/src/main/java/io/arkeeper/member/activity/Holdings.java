@@ -1,6 +1,7 @@
 package io.arkeeper.member.activity;
 
 import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,11 @@ public record Holdings(
     private static final int LISTED = 20;
 
     /** A session, with the number of its watches or ephemeral nodes. */
-    public record Holder(Caller caller, long session, int count) {
-        Map<String, Object> asMap() {
+    public record Holder(Caller caller, long session, int count) implements JsonObject {
+        @Override
+        public Map<String, Object> toMap() {
             return new FieldWriter()
-                    .putAll(caller.asMap())
+                    .putAll(caller)
                     .put("session", "0x" + Long.toHexString(session))
                     .put("count", count)
                     .toMap();
@@ -39,12 +41,7 @@ public record Holdings(
                 .toList();
     }
 
-    Map<String, Object> holdersAsMap() {
-        return new FieldWriter()
-                .put(
-                        "watchers",
-                        watchers.map(all -> all.stream().map(Holder::asMap).toList()))
-                .put("ephemerals", ephemerals.stream().map(Holder::asMap).toList())
-                .toMap();
+    FieldWriter holders() {
+        return new FieldWriter().put("watchers", watchers).put("ephemerals", ephemerals);
     }
 }

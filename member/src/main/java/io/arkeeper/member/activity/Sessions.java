@@ -26,11 +26,10 @@ final class Sessions {
     private record End(Event.Ended event, Optional<Seen> seen) {
         Map<String, Object> asMap() {
             return new FieldWriter()
-                    .putAll(seen.map(known -> known.caller.asMap()).orElse(Map.of()))
-                    .put("seen", seen.map(known -> Instant.ofEpochMilli(known.at)
-                            .toString()))
+                    .putAll(seen.map(known -> known.caller.toMap()).orElse(Map.of()))
+                    .put("seen", seen.map(known -> Instant.ofEpochMilli(known.at)))
                     .put("session", "0x" + Long.toHexString(event.session()))
-                    .put("at", event.at().toString())
+                    .put("at", event.at())
                     .put("expired", event.hasExpired())
                     .put("ephemerals", event.ephemerals())
                     .put("ephemeralPaths", event.ephemeralPaths())

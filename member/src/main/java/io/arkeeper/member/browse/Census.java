@@ -2,7 +2,7 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.core.report.Subtree;
+import io.arkeeper.core.data.Subtree;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
 import java.time.Duration;

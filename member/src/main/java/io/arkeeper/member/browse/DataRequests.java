@@ -2,6 +2,7 @@ package io.arkeeper.member.browse;
 
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.member.browse.Refusal.Kind;
 import io.arkeeper.member.server.StoredTree;
@@ -39,11 +40,11 @@ public final class DataRequests {
     }
 
     private interface Work {
-        Map<String, Object> on(StoredTree tree) throws InterruptedException;
+        JsonObject on(StoredTree tree) throws InterruptedException;
     }
 
     public Map<String, Object> state(Tree request) throws InterruptedException {
-        return read(request, _ -> Map.of("requestBytes", changes.requestBytes()));
+        return read(request, _ -> new FieldWriter().put("requestBytes", changes.requestBytes()));
     }
 
     public Map<String, Object> znode(Tree request) throws InterruptedException {
@@ -80,7 +81,7 @@ public final class DataRequests {
 
     public Map<String, Object> deletion(Tree request) throws InterruptedException {
         return read(request, inTurn(deleting, tree -> changes.deletion(tree, path(request))
-                .asMap()));
+                .preview()));
     }
 
     public Map<String, Object> write(Tree request) throws InterruptedException {
@@ -97,10 +98,8 @@ public final class DataRequests {
     }
 
     public Map<String, Object> delete(Tree request) throws InterruptedException {
-        return inTurn(
-                        deleting,
-                        tree -> changes.delete(tree, user(request), path(request), request.requiredText("fingerprint")))
-                .on(leaders());
+        Work work = tree -> changes.delete(tree, user(request), path(request), request.requiredText("fingerprint"));
+        return inTurn(deleting, work).on(leaders()).toMap();
     }
 
     private Map<String, Object> read(Tree request, Work work) throws InterruptedException {
@@ -108,17 +107,16 @@ public final class DataRequests {
         StoredTree tree = zxid.isPresent() ? caughtUp(zxid.get()) : leaders();
         Map<String, Object> answer;
         try {
-            answer = work.on(tree);
+            answer = work.on(tree).toMap();
         } catch (Refusal e) {
             throw tree.isServed() ? e : notServing();
         }
         if (!tree.isServed()) {
             throw notServing();
         }
-        return new FieldWriter()
-                .putAll(answer)
-                .put("zxid", Zxid.text(tree.zxid()))
-                .toMap();
+        answer.remove("path"); // the request has it
+        answer.put("zxid", Zxid.text(tree.zxid()));
+        return answer;
     }
 
     private static Work inTurn(Semaphore turn, Work work) {

@@ -3,6 +3,7 @@ package io.arkeeper.member.browse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.Sha256;
+import io.arkeeper.core.data.DeletionPreview;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
 import java.nio.ByteBuffer;
@@ -10,7 +11,6 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.Op;
@@ -101,19 +101,11 @@ final class Deletion {
         return deletes;
     }
 
-    Map<String, Object> asMap() {
-        return Map.of(
-                "znodes",
-                size(),
-                "ephemerals",
-                ephemerals,
-                "first",
-                IntStream.range(0, Math.min(LISTED, size()))
-                        .mapToObj(this::path)
-                        .toList(),
-                "atomic",
-                transaction(size()).size() == size(),
-                "fingerprint",
-                fingerprint);
+    DeletionPreview preview() {
+        List<String> first = IntStream.range(0, Math.min(LISTED, size()))
+                .mapToObj(this::path)
+                .toList();
+        return new DeletionPreview(
+                path(0), size(), ephemerals, first, transaction(size()).size() == size(), fingerprint);
     }
 }

@@ -1,7 +1,7 @@
 package io.arkeeper.member.browse;
 
-import io.arkeeper.core.json.FieldWriter;
-import io.arkeeper.core.report.Subtree;
+import io.arkeeper.core.data.Subtree;
+import io.arkeeper.core.data.Subtrees;
 import io.arkeeper.member.browse.Census.Sampled;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,19 +67,16 @@ final class SampleHistory {
                 growth.put(size.path(), size.weight() - earlier.get(size.path()).weight());
             }
         }
-        return new FieldWriter()
-                .put("from", start.orElse(end).at().toString())
-                .put("to", end.at().toString())
-                .put("largest", causes(sizes, shown))
-                .put("growing", causes(growth, shown))
+        return new Subtrees(
+                        Optional.of(start.orElse(end).at()),
+                        Optional.of(end.at()),
+                        causes(sizes, shown),
+                        causes(growth, shown))
                 .toMap();
     }
 
-    private static List<Map<String, Object>> causes(Map<String, Long> amounts, Map<String, Subtree> subtrees) {
-        return Causes.of(amounts).stream()
-                .map(subtrees::get)
-                .map(Subtree::toMap)
-                .toList();
+    private static List<Subtree> causes(Map<String, Long> amounts, Map<String, Subtree> subtrees) {
+        return Causes.of(amounts).stream().map(subtrees::get).toList();
     }
 
     private static Optional<Sample> nearest(List<Sample> among, Instant time) {

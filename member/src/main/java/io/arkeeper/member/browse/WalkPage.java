@@ -2,15 +2,15 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.data.Subtree;
+import io.arkeeper.core.data.ZnodeSize;
 import io.arkeeper.core.json.FieldWriter;
-import io.arkeeper.core.report.Subtree;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -38,13 +38,13 @@ final class WalkPage {
     }
 
     /** A text with a slash is looked for in the whole path, any other in the name. */
-    Map<String, Object> search(String text, boolean inData, int most) {
+    FieldWriter search(String text, boolean inData, int most) {
         if (text.isEmpty()) {
             throw new Refusal(Refusal.Kind.BAD_INPUT, "the text to find is empty");
         }
         PlainText wanted = new PlainText(text);
         boolean inPath = text.contains("/");
-        List<Map<String, Object>> matches = new ArrayList<>();
+        List<ZnodeSize> matches = new ArrayList<>();
         return visit(znode -> {
                     if (wanted.isIn(znode.path(), inPath ? 0 : ZnodePaths.nameStart(znode.path()))
                             || (inData && wanted.isIn(znode.data(), 0))) {
@@ -53,14 +53,13 @@ final class WalkPage {
                     pace.step(znode.path().length + (inData ? znode.data().length : 0));
                     return matches.size() < most;
                 })
-                .put("matches", matches)
-                .toMap();
+                .put("matches", matches);
     }
 
     /** Has the largest children, and always the first and the last, which other pages may have a part of. */
-    Map<String, Object> sizes() {
+    FieldWriter sizes() {
         ChildSums sums = new ChildSums();
-        Largest<Map<String, Object>> znodes = new Largest<>(LARGEST_ZNODES);
+        Largest<ZnodeSize> znodes = new Largest<>(LARGEST_ZNODES);
         return visit(znode -> {
                     sums.add(znode);
                     znodes.offer(znode.data().length, () -> sized(znode));
@@ -69,12 +68,11 @@ final class WalkPage {
                 })
                 .put("bytes", sums.allBytes)
                 .put("children", sums.children())
-                .put("largestZnodes", znodes.values())
-                .toMap();
+                .put("largestZnodes", znodes.values());
     }
 
-    private Map<String, Object> sized(Znode znode) {
-        return Map.of("path", counted(znode.path()), "bytes", znode.data().length);
+    private ZnodeSize sized(Znode znode) {
+        return new ZnodeSize(counted(znode.path()), znode.data().length);
     }
 
     private String counted(byte[] path) {
@@ -101,8 +99,8 @@ final class WalkPage {
 
     private final class ChildSums {
 
-        private final List<Map<String, Object>> atEdges = new ArrayList<>();
-        private final Largest<Map<String, Object>> between = new Largest<>(MOST_CHILDREN);
+        private final List<Subtree> atEdges = new ArrayList<>();
+        private final Largest<Subtree> between = new Largest<>(MOST_CHILDREN);
         private byte[] child = root;
         private long znodes;
         private long bytes;
@@ -132,12 +130,12 @@ final class WalkPage {
             bytes += znode.data().length;
         }
 
-        private Map<String, Object> sum() {
-            return new Subtree(counted(child), znodes, bytes).toMap();
+        private Subtree sum() {
+            return new Subtree(counted(child), znodes, bytes);
         }
 
-        List<Map<String, Object>> children() {
-            List<Map<String, Object>> all = new ArrayList<>(atEdges);
+        List<Subtree> children() {
+            List<Subtree> all = new ArrayList<>(atEdges);
             all.addAll(between.values());
             if (znodes > 0) {
                 all.add(sum());

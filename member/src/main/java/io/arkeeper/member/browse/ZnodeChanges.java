@@ -2,6 +2,7 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.browse.Refusal.Kind;
 import io.arkeeper.member.server.StoredTree;
 import java.io.IOException;
@@ -88,8 +89,7 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
         return new Deletion(tree, path, requestBytes);
     }
 
-    Map<String, Object> delete(StoredTree tree, String user, String path, String fingerprint)
-            throws InterruptedException {
+    FieldWriter delete(StoredTree tree, String user, String path, String fingerprint) throws InterruptedException {
         long start = System.nanoTime();
         try (ZooKeeper session = open(user)) { // before the comparison, so that little time follows that
             Deletion deletion = deletion(tree, path);
@@ -105,7 +105,7 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
                 left -= send(session, user, deletion, left);
             }
             log.accept("for %s: deleted %s with %s znodes".formatted(user, path, deletion.size()));
-            return Map.of("znodes", deletion.size(), "atomic", transactions == 1);
+            return new FieldWriter().put("znodes", deletion.size()).put("atomic", transactions == 1);
         }
     }
 

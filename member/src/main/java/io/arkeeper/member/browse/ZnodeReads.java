@@ -3,6 +3,8 @@ package io.arkeeper.member.browse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.auth.DigestIds;
+import io.arkeeper.core.data.ChildrenPage;
+import io.arkeeper.core.data.ZnodeDetails;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.server.StoredTree;
@@ -27,58 +29,51 @@ record ZnodeReads(StoredTree tree) {
     private static final int PIECE = 3 << 20; // bytes of data in one answer
 
     /** @param offset of the first byte of data */
-    Map<String, Object> znode(String path, int offset) {
+    ZnodeDetails znode(String path, int offset) {
         Znode znode = ZnodePaths.existing(tree, path);
         List<ACL> acl = tree.acl(znode.path()).orElseThrow(() -> Refusal.noZnode(path));
         Stat stat = znode.stat();
         int from = Math.clamp(offset, 0, znode.data().length);
         byte[] piece = Arrays.copyOfRange(znode.data(), from, from + Math.min(PIECE, znode.data().length - from));
-        return new FieldWriter()
-                .put("data", Base64.getEncoder().encodeToString(piece))
-                .put("bytes", znode.data().length)
-                .put("version", stat.getVersion())
-                .put("created", Instant.ofEpochMilli(stat.getCtime()).toString())
-                .put("modified", Instant.ofEpochMilli(stat.getMtime()).toString())
-                .put("czxid", Zxid.text(stat.getCzxid()))
-                .put("mzxid", Zxid.text(stat.getMzxid()))
-                .put("children", stat.getNumChildren())
-                .put(
-                        "ephemeralOwner",
-                        Optional.of(stat.getEphemeralOwner())
-                                .filter(owner -> owner != 0)
-                                .map("0x%x"::formatted))
-                .put("acl", acl.stream().map(ZnodeReads::grant).toList())
-                .toMap();
+        return new ZnodeDetails(
+                path,
+                Base64.getEncoder().encodeToString(piece),
+                znode.data().length,
+                stat.getVersion(),
+                Instant.ofEpochMilli(stat.getCtime()),
+                Instant.ofEpochMilli(stat.getMtime()),
+                Zxid.text(stat.getCzxid()),
+                Zxid.text(stat.getMzxid()),
+                stat.getNumChildren(),
+                Optional.of(stat.getEphemeralOwner())
+                        .filter(owner -> owner != 0)
+                        .map("0x%x"::formatted),
+                acl.stream().map(ZnodeReads::grant).toList());
     }
 
     /** A digest's hash stays in the member, because the password can be guessed from it. */
-    private static Map<String, Object> grant(ACL acl) {
+    private static ZnodeDetails.Grant grant(ACL acl) {
         String scheme = acl.getId().getScheme();
         String id = acl.getId().getId();
-        return Map.of(
-                "scheme",
-                scheme,
-                "id",
-                scheme.equals("digest") ? DigestIds.user(id) + ":x" : id,
-                "permissions",
-                ZKUtil.getPermString(acl.getPerms()));
+        return new ZnodeDetails.Grant(
+                scheme, scheme.equals("digest") ? DigestIds.user(id) + ":x" : id, ZKUtil.getPermString(acl.getPerms()));
     }
 
     /** Of those that exist. */
-    Map<String, Object> owners(List<String> paths) {
-        return Map.of(
-                "znodes",
-                paths.stream()
-                        .flatMap(
-                                path -> tree
+    FieldWriter owners(List<String> paths) {
+        return new FieldWriter()
+                .put(
+                        "znodes",
+                        paths.stream()
+                                .flatMap(path -> tree
                                         .owner(ZnodePaths.checked(path))
                                         .map(owner -> Map.of("path", path, "owner", owner))
                                         .stream())
-                        .toList());
+                                .toList());
     }
 
     /** With a filter it reads all names, to count those that match. */
-    Map<String, Object> children(String path, String after, String filter) {
+    ChildrenPage children(String path, String after, String filter) {
         if (after.contains("/")) {
             throw new Refusal(Refusal.Kind.BAD_INPUT, "'%s' is not the name of a child: it has a slash", after);
         }
@@ -104,16 +99,13 @@ record ZnodeReads(StoredTree tree) {
             }
             batch = tree.children(parent.path(), batch.getLast(), BATCH);
         }
-        return new FieldWriter()
-                .put("total", counts ? matching : parent.stat().getNumChildren())
-                .put("children", page.children)
-                .put("next", page.hasMore ? Optional.of(page.last) : Optional.empty())
-                .toMap();
+        long total = counts ? matching : parent.stat().getNumChildren();
+        return new ChildrenPage(path, total, page.children, page.hasMore ? Optional.of(page.last) : Optional.empty());
     }
 
     private static final class Page {
 
-        private final List<Map<String, Object>> children = new ArrayList<>();
+        private final List<ChildrenPage.Child> children = new ArrayList<>();
         private String last = "";
         private int bytes;
         private boolean hasMore;
@@ -124,14 +116,10 @@ record ZnodeReads(StoredTree tree) {
                 int name = ZnodePaths.nameStart(child.path());
                 last = new String(child.path(), name, child.path().length - name, UTF_8);
                 bytes += child.path().length - name;
-                children.add(Map.of(
-                        "name",
+                children.add(new ChildrenPage.Child(
                         last,
-                        "children",
                         child.stat().getNumChildren(),
-                        "bytes",
                         child.data().length,
-                        "ephemeral",
                         child.stat().getEphemeralOwner() != 0));
             }
         }

@@ -2,8 +2,8 @@ package io.arkeeper.member.browse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.Subtree;
 import io.arkeeper.member.server.TreeInMemory;
 import io.arkeeper.testing.GoldenJson;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import io.arkeeper.cli.command.OutputOption;
 import io.arkeeper.cli.command.ReleaseCommand;
 import io.arkeeper.cli.command.TargetOptions;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.operation.backup.BackupList;
 import io.arkeeper.cli.operation.backup.BackupSource;
 import io.arkeeper.cli.text.TextTable;
+import io.arkeeper.core.backup.BackupList;
 import io.arkeeper.core.database.Zxid;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -59,8 +59,11 @@ final class BackupListCommand extends ReleaseCommand {
         PrintWriter err = spec.commandLine().getErr();
         BackupSource chosen = source.source();
         BackupList list = new BackupReader(cli, name, where, chosen)
-                .read(cli.listener(output.isJson() ? err : out(), false), tasks -> BackupList.read(tasks, all));
-        list.warnings().forEach(err::println);
+                .read(cli.listener(output.isJson() ? err : out(), false), tasks -> {
+                    BackupList read = tasks.list(all);
+                    tasks.warnings().forEach(err::println);
+                    return read;
+                });
         output.print(out(), list::toMap, () -> "%s%n%s%n".formatted(table(list), remarks(list, chosen.isOwnTarget())));
         return ExitCode.OK;
     }

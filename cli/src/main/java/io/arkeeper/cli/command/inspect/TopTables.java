@@ -10,7 +10,7 @@ import io.arkeeper.cli.operation.top.TopReport.PathLoad;
 import io.arkeeper.cli.text.TextTable;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.Printable;
-import io.arkeeper.core.report.Subtree;
+import io.arkeeper.core.data.Subtree;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

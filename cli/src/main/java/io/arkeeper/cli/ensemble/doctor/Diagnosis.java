@@ -2,6 +2,7 @@ package io.arkeeper.cli.ensemble.doctor;
 
 import io.arkeeper.cli.ensemble.status.StatusReport;
 import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 
@@ -10,7 +11,8 @@ import java.util.Map;
  *
  * @param findings the most urgent first
  */
-public record Diagnosis(StatusReport status, List<Finding> findings) {
+public record Diagnosis(StatusReport status, List<Finding> findings) implements JsonObject {
+    @Override
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("sentence", status.sentence())

@@ -3,6 +3,7 @@ package io.arkeeper.cli.ensemble.status;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.text.TextTable;
 import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.report.MemberReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +25,8 @@ public record StatusReport(
         Optional<QuorumStatus> quorum,
         Map<String, Object> releaseFields,
         List<Column> columns,
-        List<MemberRow> members) {
+        List<MemberRow> members)
+        implements JsonObject {
 
     public int exitCode() {
         int code = quorum.map(QuorumStatus::exitCode).orElse(ExitCode.NOT_RUNNING);
@@ -49,6 +51,7 @@ public record StatusReport(
         return String.join(System.lineSeparator(), lines) + System.lineSeparator();
     }
 
+    @Override
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("name", name)

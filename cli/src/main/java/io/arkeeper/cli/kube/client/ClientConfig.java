@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.client.LoginProgram.Credentials;
 import io.arkeeper.cli.kube.client.LoginProgram.NoCredentials;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.tls.PemBlock;
@@ -55,7 +56,7 @@ final class ClientConfig {
         Tree all = Tree.of("kubeconfig", document);
         this.cluster = section(all, "clusters", "cluster");
         this.user = section(all, "users", "user");
-        this.config = Config.fromKubeconfig(json(withoutWhatIsReadHere(document)));
+        this.config = Config.fromKubeconfig(JsonText.of(withoutWhatIsReadHere(document)));
         config.setConnectionTimeout(Math.toIntExact(connectTimeout.toMillis()));
         logIn();
         keyAlgorithm().ifPresent(config::setClientKeyAlgo);
@@ -238,14 +239,6 @@ final class ClientConfig {
                 list.stream().map(ClientConfig::withoutWhatIsReadHere).toList();
             default -> value;
         };
-    }
-
-    private static String json(Object document) {
-        try {
-            return JSON.std.asString(document);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static Optional<String> filled(Tree tree, String key) {

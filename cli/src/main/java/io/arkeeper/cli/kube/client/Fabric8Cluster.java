@@ -9,6 +9,7 @@ import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.Cluster.PodName;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.client.LoginProgram.NoCredentials;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.json.Tree;
 import io.fabric8.kubernetes.client.Config;
@@ -130,7 +131,7 @@ public final class Fabric8Cluster implements Cluster {
                 .uri(server + path)
                 .header("Accept", JSON_TYPE);
         if (body.isPresent() || !method.equals("GET")) {
-            request.method(method, type, body.map(Fabric8Cluster::json).orElse(null));
+            request.method(method, type, body.map(JsonText::withNulls).orElse(null));
         }
         try {
             return client.getHttpClient()
@@ -168,14 +169,6 @@ public final class Fabric8Cluster implements Cluster {
         String text = body == null ? "" : body.strip();
         if (!text.startsWith("{") && !text.equals("404 page not found")) {
             throw errors.noApiServer();
-        }
-    }
-
-    private static String json(Map<String, ?> body) {
-        try {
-            return JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(body);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

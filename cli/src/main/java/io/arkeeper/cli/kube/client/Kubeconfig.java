@@ -1,11 +1,9 @@
 package io.arkeeper.cli.kube.client;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.Nearest;
 import io.arkeeper.core.json.Tree;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,7 +77,11 @@ public record Kubeconfig(
                 .orElseThrow(() -> new InvalidSetting("cluster '%s' in %s has no server; add the API server's address"
                         .formatted(cluster, server.file())));
         return new Kubeconfig(
-                context, address, chosen.text("namespace").filter(n -> !n.isBlank()), loginProgram, json(document));
+                context,
+                address,
+                chosen.text("namespace").filter(n -> !n.isBlank()),
+                loginProgram,
+                JsonText.of(document)); // JSON is YAML
     }
 
     /** The service account of the pod this program runs in. */
@@ -96,7 +98,7 @@ public record Kubeconfig(
                 address,
                 Optional.of(namespace),
                 Optional.empty(),
-                json(Map.of(
+                JsonText.of(Map.of( // JSON is YAML
                         "apiVersion",
                         "v1",
                         "kind",
@@ -197,13 +199,5 @@ public record Kubeconfig(
         entry.put("name", name);
         entry.put(kind, content);
         return entry;
-    }
-
-    private static String json(Map<String, Object> document) {
-        try {
-            return JSON.std.asString(document); // JSON is YAML
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

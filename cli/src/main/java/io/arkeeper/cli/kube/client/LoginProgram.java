@@ -2,7 +2,7 @@ package io.arkeeper.cli.kube.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -156,11 +156,7 @@ final class LoginProgram {
         info.put("kind", "ExecCredential");
         info.put("apiVersion", exec.text("apiVersion").orElse(VERSION));
         info.put("spec", specification);
-        try {
-            return JSON.std.asString(info);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JsonText.of(info);
     }
 
     private Map<String, Object> clusterInfo() {

@@ -1,10 +1,8 @@
 package io.arkeeper.cli.kube.overlap;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.objects.LabelSelector;
 import io.arkeeper.cli.kube.overlap.Neighbours.Others;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.arkeeper.cli.text.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -185,12 +183,8 @@ record ForeignSelectors(MemberObjects members, Neighbours others, Predecessor ol
     }
 
     private String patch(Match match, Map<String, ?> selector) {
-        try {
-            String json = JSON.std.asString(Map.of("spec", Map.of(match.object().kind().field, selector)));
-            return "%s --type=merge -p '%s'".formatted(kubectl(match.object(), "patch"), json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String json = JsonText.of(Map.of("spec", Map.of(match.object().kind().field, selector)));
+        return "%s --type=merge -p '%s'".formatted(kubectl(match.object(), "patch"), json);
     }
 
     private String kubectl(Selecting object, String verb) {

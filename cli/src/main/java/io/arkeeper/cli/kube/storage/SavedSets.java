@@ -5,10 +5,10 @@ import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.release.HelmRelease;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,24 +51,20 @@ record SavedSets(Cluster cluster, String namespace, String release, HelmRelease 
                         "uid",
                         secret.tree("metadata").requiredText("uid")))
                 .toList();
-        try {
-            String json = JSON.std.asString(
-                    Map.of("items", sets.stream().map(SavedSets::copy).toList()));
-            forget();
-            cluster.post(
-                    ApiResource.CONFIG_MAPS.path(namespace),
-                    Map.of(
-                            "apiVersion",
-                            "v1",
-                            "kind",
-                            "ConfigMap",
-                            "metadata",
-                            Map.of("name", name(), "ownerReferences", owners),
-                            "data",
-                            Map.of(STATEFUL_SETS, json, REVISION, Integer.toString(record.revision()))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String json =
+                JsonText.of(Map.of("items", sets.stream().map(SavedSets::copy).toList()));
+        forget();
+        cluster.post(
+                ApiResource.CONFIG_MAPS.path(namespace),
+                Map.of(
+                        "apiVersion",
+                        "v1",
+                        "kind",
+                        "ConfigMap",
+                        "metadata",
+                        Map.of("name", name(), "ownerReferences", owners),
+                        "data",
+                        Map.of(STATEFUL_SETS, json, REVISION, Integer.toString(record.revision()))));
     }
 
     /** Empty if the copies are of another revision: Helm has created the StatefulSets since. */

@@ -1,15 +1,13 @@
 package io.arkeeper.cli.operation.adopt;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.MemberReports;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.report.MemberReport;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +53,7 @@ final class NewVoters {
         Map<String, HttpGet.Answer> answers = each(
                 pods,
                 pod -> client.postControl(
-                        pod, state.reports().get(pod).controlPort().orElseThrow(), path, json(order)));
+                        pod, state.reports().get(pod).controlPort().orElseThrow(), path, JsonText.of(order)));
         answers.forEach((pod, answer) -> {
             if (answer.status() == NEVER) {
                 throw new CommandFailure(
@@ -67,14 +65,6 @@ final class NewVoters {
 
     private static String statefulSet(String pod) {
         return pod.substring(0, pod.lastIndexOf('-'));
-    }
-
-    private static String json(Map<String, Object> order) {
-        try {
-            return JSON.std.asString(order);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static Map<String, HttpGet.Answer> each(List<String> pods, Function<String, HttpGet.Answer> request) {

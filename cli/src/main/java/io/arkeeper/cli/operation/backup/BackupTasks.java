@@ -9,10 +9,12 @@ import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.LocalProcess;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.operation.Listener;
+import io.arkeeper.core.backup.BackupList;
 import io.arkeeper.core.backup.PathDifferences;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.PresentData;
 import java.io.IOException;
@@ -73,6 +75,21 @@ public final class BackupTasks {
     /** What the ensemble holds now, after the leader had time to archive it. Empty on this machine. */
     public Optional<PresentData> present() throws InterruptedException {
         return place instanceof InPod pod ? Optional.of(new PresentReader(pod.members()).read()) : Optional.empty();
+    }
+
+    /** @param all whether missing files are looked for in the whole backup, and not only in about its newest week */
+    public BackupList list(boolean all) throws IOException {
+        return run("list", Map.of("all", all)).as(BackupList.class);
+    }
+
+    /** What an operator has to fix, according to the leader; nothing for another backup than its own. */
+    public List<String> warnings() {
+        return members()
+                .filter(_ -> source.isOwnTarget())
+                .flatMap(BackupMembers::leader)
+                .flatMap(MemberReport::backup)
+                .map(BackupReport::warnings)
+                .orElse(List.of());
     }
 
     /** Returns the program's result. */

@@ -1,11 +1,11 @@
 package io.arkeeper.cli.operation.backup;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.repair.MemberCopies;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.backup.RestoreStart;
@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -120,18 +119,14 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
                 .toList();
     }
 
-    private void order(Tree prepared, List<MemberReport> reports) throws IOException {
-        String order = JSON.std.asString(Map.of(
-                "format",
-                1,
-                "ensemble",
-                prepared.requiredText("ensemble"),
-                "epoch",
-                prepared.number("epoch").orElseThrow(),
-                "source",
-                source.id(),
-                "voters",
-                voters(reports)));
+    private void order(Tree prepared, List<MemberReport> reports) {
+        String order = JsonText.of(new FieldWriter()
+                .put("format", 1)
+                .put("ensemble", prepared.requiredText("ensemble"))
+                .put("epoch", prepared.number("epoch").orElseThrow())
+                .put("source", source.id())
+                .put("voters", voters(reports))
+                .toMap());
         reports.stream()
                 .filter(member -> member.id() != source.id())
                 .forEach(member -> members.postControl(member, RESTORE, order));

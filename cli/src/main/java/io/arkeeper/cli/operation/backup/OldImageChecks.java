@@ -2,7 +2,7 @@ package io.arkeeper.cli.operation.backup;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.operation.backup.BackupList.Period;
+import io.arkeeper.core.backup.BackupList.Period;
 import io.arkeeper.core.backup.Loss;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.database.Zxid;

@@ -7,6 +7,7 @@ import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.backup.PathDifferences;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.core.json.Tree;
@@ -30,7 +31,7 @@ record ProgramConnection(
      * @throws IOException if the program ends early
      */
     Tree carryOut(Map<String, Object> request) throws IOException {
-        send(ProgramLine.Kind.REQUEST, JSON.std.asString(request));
+        send(ProgramLine.Kind.REQUEST, JsonText.of(request));
 
         BufferedReader lines = new BufferedReader(new InputStreamReader(program.output(), UTF_8));
         String other = "no message";

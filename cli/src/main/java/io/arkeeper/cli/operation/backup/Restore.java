@@ -91,7 +91,7 @@ public final class Restore {
                     ExitCode.BAD_INPUT,
                     "the image of %s is too old for --timeline; upgrade the release".formatted(reader.name()));
         }
-        OldImageChecks checks = new OldImageChecks(BackupList.read(tasks, false).periods(), present);
+        OldImageChecks checks = new OldImageChecks(tasks.list(false).periods(), present);
         checks.require(choices.moment());
         return checks.loss();
     }

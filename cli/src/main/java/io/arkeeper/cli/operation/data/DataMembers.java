@@ -9,11 +9,11 @@ import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.Printable;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -224,15 +224,11 @@ final class DataMembers {
     }
 
     private static String json(Map<String, Object> request) {
-        try {
-            String json = JSON.std.asString(request);
-            if (!UTF_8.newEncoder().canEncode(json)) { // it would arrive as '?', which is another znode's name
-                throw new CommandFailure(ExitCode.BAD_INPUT, "the path or text has half of a Unicode character");
-            }
-            return json;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        String json = JsonText.of(request);
+        if (!UTF_8.newEncoder().canEncode(json)) { // it would arrive as '?', which is another znode's name
+            throw new CommandFailure(ExitCode.BAD_INPUT, "the path or text has half of a Unicode character");
         }
+        return json;
     }
 
     private static Tree fields(String pod, HttpGet.Answer answer) {

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.operation.data;
 
+import io.arkeeper.core.data.ZnodeSize;
 import io.arkeeper.core.json.JsonObject;
 import java.util.List;
 

@@ -1,7 +1,8 @@
 package io.arkeeper.cli.operation.data;
 
+import io.arkeeper.core.data.Subtree;
+import io.arkeeper.core.data.ZnodeSize;
 import io.arkeeper.core.json.JsonObject;
-import io.arkeeper.core.report.Subtree;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.operation.data;
 
+import io.arkeeper.core.data.ZnodeDetails;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.JsonObject;
 import java.util.Map;
@@ -21,7 +22,7 @@ public sealed interface WriteResult extends JsonObject {
     }
 
     /** The znode has another version, and nothing was changed. */
-    record Conflict(Znode current) implements WriteResult {
+    record Conflict(ZnodeDetails current) implements WriteResult {
 
         @Override
         public Map<String, Object> toMap() {

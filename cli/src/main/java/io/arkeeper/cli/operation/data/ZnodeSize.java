@@ -1,6 +1,1 @@
-package io.arkeeper.cli.operation.data;
 
-import io.arkeeper.core.json.JsonObject;
-
-/** @param bytes of the znode's own data */
-public record ZnodeSize(String path, long bytes) implements JsonObject {}

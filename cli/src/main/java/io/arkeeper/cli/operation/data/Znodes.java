@@ -3,9 +3,14 @@ package io.arkeeper.cli.operation.data;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.core.data.ChildrenPage;
+import io.arkeeper.core.data.DeletionPreview;
+import io.arkeeper.core.data.Subtree;
+import io.arkeeper.core.data.Subtrees;
+import io.arkeeper.core.data.ZnodeDetails;
+import io.arkeeper.core.data.ZnodeSize;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.Subtree;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +63,7 @@ public final class Znodes {
     }
 
     /** Data of more than 3 MiB comes in pieces, which must all be of one version. */
-    public Znode znode(String path) {
+    public ZnodeDetails znode(String path) {
         for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
             Tree first = piece(path, 0);
             ByteArrayOutputStream data = new ByteArrayOutputStream();
@@ -69,7 +74,7 @@ public final class Znodes {
                 data.writeBytes(bytes);
                 if (data.size() == first.requiredNumber("bytes")) {
                     String whole = Base64.getEncoder().encodeToString(data.toByteArray());
-                    return first.as(Znode.class, Map.of("path", path, "data", whole));
+                    return first.as(ZnodeDetails.class, Map.of("path", path, "data", whole));
                 }
                 if (bytes.length == 0) {
                     break;
@@ -181,8 +186,8 @@ public final class Znodes {
                 path, change("create", path, data, Map.of()).required("version", Tree::integer));
     }
 
-    public Deletion deletionOf(String path) {
-        return members.read("deletion", Map.of("path", path)).fields().as(Deletion.class, Map.of("path", path));
+    public DeletionPreview deletionOf(String path) {
+        return members.read("deletion", Map.of("path", path)).fields().as(DeletionPreview.class, Map.of("path", path));
     }
 
     /** If it stops after a part of a large subtree, the failure says which part is deleted. */

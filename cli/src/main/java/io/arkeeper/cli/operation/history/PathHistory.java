@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
  * @param workloadLimit why clients have no names, if that is so
  */
 public record PathHistory(
-        ZnodeChanges read, List<Entry> entries, List<IncidentEntry> incidents, Optional<String> workloadLimit) {
+        ZnodeChanges read, List<Entry> entries, List<IncidentEntry> incidents, Optional<String> workloadLimit)
+        implements JsonObject {
     public record Entry(@Json(flat = true) ZnodeChange change, Optional<Client> client, Optional<String> undo)
             implements JsonObject {}
 
@@ -62,6 +63,7 @@ public record PathHistory(
                 .findFirst();
     }
 
+    @Override
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .putAll(read)

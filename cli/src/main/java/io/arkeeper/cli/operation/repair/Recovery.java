@@ -1,14 +1,15 @@
 package io.arkeeper.cli.operation.repair;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.recovery.DiskReport;
 import io.arkeeper.core.recovery.DiskSummary;
 import io.arkeeper.core.recovery.OperatorChoices;
@@ -17,12 +18,9 @@ import io.arkeeper.core.recovery.RecoveryPlan.Reform;
 import io.arkeeper.core.recovery.RecoveryPlan.Refuse;
 import io.arkeeper.core.recovery.Unapplied;
 import io.arkeeper.core.report.MemberReport;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -143,19 +141,12 @@ public final class Recovery {
     }
 
     private static String body(Reform reform, int skipped) {
-        try {
-            return JSON.std.asString(Map.of(
-                    "id",
-                    UUID.randomUUID().toString(),
-                    "epoch",
-                    reform.epoch(),
-                    "skip",
-                    skipped,
-                    "restorable",
-                    Zxid.text(reform.from().restorable())));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JsonText.of(new FieldWriter()
+                .put("id", UUID.randomUUID().toString())
+                .put("epoch", reform.epoch())
+                .put("skip", skipped)
+                .put("restorable", Zxid.text(reform.from().restorable()))
+                .toMap());
     }
 
     private void request(String pod, String path, String body) {

@@ -2,11 +2,9 @@ package io.arkeeper.cli.operation.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.operation.report.ReportResult.Entry;
 import io.arkeeper.cli.operation.report.ReportResult.Missing;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.arkeeper.cli.text.JsonText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -50,11 +48,7 @@ final class ReportContents {
     }
 
     void json(String name, Object tree) {
-        try {
-            add(name, JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(masker.maskAll(tree)) + "\n", 0, false);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // maps, lists and plain values can be written
-        }
+        add(name, JsonText.indented(masker.maskAll(tree)) + "\n", 0, false);
     }
 
     void yaml(String name, Object tree) {

@@ -2,11 +2,11 @@ package io.arkeeper.cli.operation.top;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.operation.data.Subtrees;
 import io.arkeeper.cli.operation.top.TopReport.ClientLoad;
 import io.arkeeper.cli.operation.top.TopReport.EndedSession;
 import io.arkeeper.cli.operation.top.TopReport.Holder;
 import io.arkeeper.cli.operation.top.TopReport.PathLoad;
+import io.arkeeper.core.data.Subtrees;
 import io.arkeeper.core.json.Tree;
 import java.time.Duration;
 import java.time.Instant;

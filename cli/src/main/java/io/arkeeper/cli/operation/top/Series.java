@@ -1,6 +1,7 @@
 package io.arkeeper.cli.operation.top;
 
 import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.ActivityApi;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.stream.LongStream;
  *
  * @param unanswered the pods whose clients are missing in all points
  */
-public record Series(List<Point> points, List<String> unanswered) {
+public record Series(List<Point> points, List<String> unanswered) implements JsonObject {
     private static final long STEP = ActivityApi.BUCKET.toSeconds();
 
     /**
@@ -86,6 +87,7 @@ public record Series(List<Point> points, List<String> unanswered) {
     }
 
     /** Columns of the same length, with {@code null} for what is unknown, as charts take them. */
+    @Override
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("times", column(Point::time))

@@ -1,12 +1,14 @@
 package io.arkeeper.cli.operation.top;
 
-import io.arkeeper.cli.operation.data.Subtrees;
+import io.arkeeper.core.data.Subtrees;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The clients and paths that loaded an ensemble in a period. Each list has the largest first.
@@ -29,38 +31,37 @@ public record TopReport(
         List<Holder> watchers,
         List<Holder> ephemerals,
         Subtrees subtrees,
-        List<EndedSession> endedSessions) {
+        List<EndedSession> endedSessions)
+        implements JsonObject {
 
     /**
      * @param sessions the most that sent requests to each member within one bucket, summed over the members
      * @param topPath a path that got at least a fifth of its requests
      */
     public record ClientLoad(Client client, int sessions, Rates rates, Optional<String> topPath) {
-        Map<String, Object> toMap(double all) {
+        FieldWriter fields(double all) {
             return new FieldWriter()
                     .put("client", client)
                     .put("sessions", sessions)
                     .putAll(rates.toMap(all))
-                    .put("topPath", topPath)
-                    .toMap();
+                    .put("topPath", topPath);
         }
     }
 
     public record PathLoad(String path, Rates rates) {
-        Map<String, Object> toMap(double all) {
-            return new FieldWriter().put("path", path).putAll(rates.toMap(all)).toMap();
+        FieldWriter fields(double all) {
+            return new FieldWriter().put("path", path).putAll(rates.toMap(all));
         }
     }
 
     /** A session with the number of its watches or ephemeral nodes. */
     public record Holder(Client client, String session, String member, long count) {
-        Map<String, Object> toMap(String counted) {
+        FieldWriter fields(String counted) {
             return new FieldWriter()
                     .put("client", client)
                     .put("session", session)
                     .put("member", member)
-                    .put(counted, count)
-                    .toMap();
+                    .put(counted, count);
         }
     }
 
@@ -87,43 +88,31 @@ public record TopReport(
         }
     }
 
+    @Override
     public Map<String, Object> toMap() {
+        double all = requestsPerSecond;
         return new FieldWriter()
                 .put("from", from)
                 .put("to", to)
                 .put("unanswered", unanswered)
-                .put(
-                        "shorter",
-                        shorter.entrySet().stream()
-                                .map(member -> new FieldWriter()
-                                        .put("member", member.getKey())
-                                        .put("since", member.getValue()))
-                                .toList())
+                .put("shorter", each(shorter.keySet(), pod -> new FieldWriter()
+                        .put("member", pod)
+                        .put("since", shorter.get(pod))))
                 .put("notes", notes)
-                .put("requestsPerSecond", Rates.rounded(requestsPerSecond))
-                .put(
-                        "clients",
-                        clients.stream()
-                                .map(client -> client.toMap(requestsPerSecond))
-                                .toList())
-                .put(
-                        "paths",
-                        paths.stream()
-                                .map(path -> path.toMap(requestsPerSecond))
-                                .toList())
-                .put(
-                        "watchers",
-                        watchers.stream().map(holder -> holder.toMap("watches")).toList())
-                .put(
-                        "ephemerals",
-                        ephemerals.stream()
-                                .map(holder -> holder.toMap("ephemerals"))
-                                .toList())
+                .put("requestsPerSecond", Rates.rounded(all))
+                .put("clients", each(clients, client -> client.fields(all)))
+                .put("paths", each(paths, path -> path.fields(all)))
+                .put("watchers", each(watchers, holder -> holder.fields("watches")))
+                .put("ephemerals", each(ephemerals, holder -> holder.fields("ephemerals")))
                 .put("largest", subtrees.largest())
                 .put("growing", subtrees.growing())
                 .put("subtreesFrom", subtrees.from())
                 .put("subtreesTo", subtrees.to())
                 .put("endedSessions", endedSessions)
                 .toMap();
+    }
+
+    private static <T> List<FieldWriter> each(Collection<T> items, Function<T, FieldWriter> fields) {
+        return items.stream().map(fields).toList();
     }
 }

@@ -11,6 +11,7 @@ import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.testing.HeardSentences;
 import io.arkeeper.cli.testing.NoEnsemble;
+import io.arkeeper.core.backup.BackupList;
 import io.arkeeper.core.backup.PathDifference;
 import io.arkeeper.core.backup.PathDifferences;
 import io.arkeeper.core.backup.Verification;
@@ -111,7 +112,7 @@ final class BackupTasksTest {
 
     @Test
     void aProgramThatEndsWithoutAResultIsAFailure() {
-        assertThatThrownBy(() -> BackupList.read(tasks(new HeardSentences(), "Killed"), false))
+        assertThatThrownBy(() -> tasks(new HeardSentences(), "Killed").list(false))
                 .hasMessageContaining("in zk-0 ended early (Killed)");
     }
 
@@ -124,7 +125,7 @@ final class BackupTasksTest {
     void aListHasTypedPeriods_andItsJsonClaimsNothingThatTheProgramDidNotSay(String form) throws IOException {
         String json = form.formatted(RANGES);
 
-        BackupList list = BackupList.read(tasks(new HeardSentences(), "RESULT " + json), false);
+        BackupList list = tasks(new HeardSentences(), "RESULT " + json).list(false);
 
         assertThat(list.periods())
                 .containsExactly(new BackupList.Period(
@@ -150,14 +151,14 @@ final class BackupTasksTest {
                 "command-backup-list",
                 BackupList::toMap,
                 this::list,
-                new BackupList("s3://b", periods, Optional.of(new Verification(from, true)), check, List.of()),
-                new BackupList("s3://b", List.of(), Optional.empty(), Optional.empty(), List.of()));
+                new BackupList(check, periods, "s3://b", Optional.of(new Verification(from, true))),
+                new BackupList(Optional.empty(), List.of(), "s3://b", Optional.empty()));
     }
 
     private BackupList list(Map<?, ?> result) {
         try {
             String json = JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(result);
-            return BackupList.read(tasks(new HeardSentences(), "RESULT " + json), false);
+            return tasks(new HeardSentences(), "RESULT " + json).list(false);
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.arkeeper.cli.operation.backup.BackupList.Period;
+import io.arkeeper.core.backup.BackupList;
+import io.arkeeper.core.backup.BackupList.Period;
 import io.arkeeper.core.backup.Loss;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.report.PresentData;

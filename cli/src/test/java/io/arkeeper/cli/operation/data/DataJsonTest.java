@@ -4,8 +4,13 @@ import static io.arkeeper.testing.GoldenJson.assertWritten;
 import static io.arkeeper.testing.GoldenJson.assertWrittenAndRead;
 import static java.util.Optional.empty;
 
+import io.arkeeper.core.data.ChildrenPage;
+import io.arkeeper.core.data.DeletionPreview;
+import io.arkeeper.core.data.Subtree;
+import io.arkeeper.core.data.Subtrees;
+import io.arkeeper.core.data.ZnodeDetails;
+import io.arkeeper.core.data.ZnodeSize;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.Subtree;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +23,8 @@ final class DataJsonTest {
 
     private static final Instant CREATED = Instant.parse("2026-11-23T09:00:00Z");
     private static final Instant MODIFIED = Instant.parse("2026-11-23T09:01:00.250Z");
-    private static final Znode EMPTY = new Znode("/a", "", 0, 0, CREATED, CREATED, "0x0", "0x0", 0, empty(), List.of());
+    private static final ZnodeDetails EMPTY =
+            new ZnodeDetails("/a", "", 0, 0, CREATED, CREATED, "0x0", "0x0", 0, empty(), List.of());
     private static final Subtree GROWN = new Subtree("/a/b", 3, 4, Optional.of(1L), Optional.of(-2L));
     private static final Subtree UNCHANGED = new Subtree("/a/c", 5, 6);
 
@@ -31,13 +37,13 @@ final class DataJsonTest {
 
     @Test
     void znode() {
-        List<Znode.Grant> acl = List.of(new Znode.Grant("digest", "jane:x", "cdrwa"));
+        List<ZnodeDetails.Grant> acl = List.of(new ZnodeDetails.Grant("digest", "jane:x", "cdrwa"));
 
         assertWrittenAndRead(
                 "console-znode",
-                Znode::toMap,
-                json -> answer(json).as(Znode.class),
-                new Znode("/a", "AQI=", 2, 3, CREATED, MODIFIED, "0x4", "0x5", 6, Optional.of("0x7"), acl),
+                ZnodeDetails::toMap,
+                json -> answer(json).as(ZnodeDetails.class),
+                new ZnodeDetails("/a", "AQI=", 2, 3, CREATED, MODIFIED, "0x4", "0x5", 6, Optional.of("0x7"), acl),
                 EMPTY);
     }
 
@@ -55,10 +61,10 @@ final class DataJsonTest {
     void deletion() {
         assertWrittenAndRead(
                 "console-deletion",
-                Deletion::toMap,
-                json -> answer(json).as(Deletion.class),
-                new Deletion("/a", 2, 1, List.of("/a", "/a/b"), true, "ff"),
-                new Deletion("/a", 0, 0, List.of(), false, ""));
+                DeletionPreview::toMap,
+                json -> answer(json).as(DeletionPreview.class),
+                new DeletionPreview("/a", 2, 1, List.of("/a", "/a/b"), true, "ff"),
+                new DeletionPreview("/a", 0, 0, List.of(), false, ""));
         assertWritten("console-deleted", new Deleted("/a", 2, true).toMap(), new Deleted("/a", 0, false).toMap());
     }
 

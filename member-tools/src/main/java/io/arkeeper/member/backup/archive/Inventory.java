@@ -1,6 +1,7 @@
 package io.arkeeper.member.backup.archive;
 
 import io.arkeeper.core.backup.ArchivedSnapshot;
+import io.arkeeper.core.backup.BackupList.After;
 import io.arkeeper.core.backup.LogPiece;
 import io.arkeeper.core.backup.Mark;
 import io.arkeeper.core.backup.Outline;
@@ -21,13 +22,6 @@ public final class Inventory {
     public static final long NEWEST_FILES = 300_000;
 
     private static final int FILES_OF_A_SNAPSHOT = 1000; // its requests take as long as listing that many
-
-    /** What follows a period. */
-    public enum After {
-        NOTHING,
-        GAP,
-        RESTORE
-    }
 
     public record Period(TimelineId timeline, Timeline.Range range, After followedBy) {}
 

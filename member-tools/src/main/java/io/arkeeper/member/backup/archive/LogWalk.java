@@ -2,6 +2,7 @@ package io.arkeeper.member.backup.archive;
 
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ArchivedSnapshot;
+import io.arkeeper.core.backup.BackupList;
 import io.arkeeper.core.backup.Outline;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.backup.Timeline;
@@ -89,7 +90,7 @@ public final class LogWalk {
         if (to.isEmpty()) {
             return; // what retention has left of a timeline
         }
-        if (Inventory.between(end.timeline(), end.zxid(), next) == Inventory.After.RESTORE) {
+        if (Inventory.between(end.timeline(), end.zxid(), next) == BackupList.After.RESTORE) {
             begin(
                     Gap.Kind.RESTORE,
                     "a restore replaced all data with those of another moment, and may have taken earlier changes back");

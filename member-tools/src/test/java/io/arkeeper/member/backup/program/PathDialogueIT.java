@@ -1,12 +1,12 @@
 package io.arkeeper.member.backup.program;
 
-import io.arkeeper.core.json.Tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.backup.PathDifference;
 import io.arkeeper.core.backup.PathDifferences;
 import io.arkeeper.core.backup.ProgramLine;
+import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,9 @@ import io.arkeeper.core.database.LogContent;
 import io.arkeeper.core.database.SnapshotContent;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.database.ZxidRun;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -108,56 +109,50 @@ public final class DatabaseReport {
 
     /** For programs, and for {@code recover}. */
     public Map<String, Object> fields() {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("sentence", sentence());
-        fields.put("sound", state.isSound());
-        fields.put("starts", state.starts());
-        fields.put("empty", state.isEmpty());
-        fields.put("restorable", Zxid.text(state.restorable()));
-        fields.put("seen", Zxid.text(state.seen()));
-        fields.put("lost", state.lost());
-        state.lastAt().ifPresent(at -> fields.put("lastAt", at.toString()));
-        state.epochs().accepted().ifPresent(epoch -> fields.put("acceptedEpoch", epoch));
-        state.epochs().current().ifPresent(epoch -> fields.put("currentEpoch", epoch));
-        fields.put(
-                "findings",
-                state.findings().stream().map(DatabaseReport::fields).toList());
-        fields.put(
-                "snapshots",
-                state.snapshots().stream().map(DatabaseReport::fields).toList());
-        fields.put("logs", state.logs().stream().map(DatabaseReport::fields).toList());
-        return fields;
+        return new FieldWriter()
+                .put("sentence", sentence())
+                .put("sound", state.isSound())
+                .put("starts", state.starts())
+                .put("empty", state.isEmpty())
+                .put("restorable", Zxid.text(state.restorable()))
+                .put("seen", Zxid.text(state.seen()))
+                .put("lost", state.lost())
+                .put("lastAt", state.lastAt())
+                .put("acceptedEpoch", state.epochs().accepted())
+                .put("currentEpoch", state.epochs().current())
+                .put(
+                        "findings",
+                        state.findings().stream().map(FindingFields::new).toList())
+                .put(
+                        "snapshots",
+                        state.snapshots().stream().map(SnapshotFields::new).toList())
+                .put("logs", state.logs().stream().map(LogFields::new).toList())
+                .toMap();
     }
 
-    private static Map<String, Object> fields(Finding finding) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("file", finding.file());
-        fields.put("offset", finding.offset());
-        fields.put("what", finding.what());
-        fields.put("damage", finding.isDamage());
-        return fields;
+    private record FindingFields(String file, long offset, String what, boolean damage) implements JsonObject {
+        FindingFields(Finding finding) {
+            this(finding.file(), finding.offset(), finding.what(), finding.isDamage());
+        }
     }
 
-    private static Map<String, Object> fields(SnapshotContent snapshot) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("file", snapshot.file());
-        fields.put("zxid", Zxid.text(snapshot.zxid()));
-        fields.put("znodes", snapshot.nodes());
-        fields.put("bytes", snapshot.bytes());
-        fields.put("sound", snapshot.isSound());
-        return fields;
+    private record SnapshotFields(String file, String zxid, long znodes, long bytes, boolean sound)
+            implements JsonObject {
+        SnapshotFields(SnapshotContent snapshot) {
+            this(snapshot.file(), Zxid.text(snapshot.zxid()), snapshot.nodes(), snapshot.bytes(), snapshot.isSound());
+        }
     }
 
-    private static Map<String, Object> fields(LogContent log) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("file", log.file());
-        fields.put("transactions", log.records());
-        fields.put("runs", log.runs().stream().map(DatabaseReport::text).toList());
-        fields.put("beyond", log.beyond().stream().map(DatabaseReport::text).toList());
-        return fields;
+    private record LogFields(String file, long transactions, List<String> runs, List<String> beyond)
+            implements JsonObject {
+        LogFields(LogContent log) {
+            this(log.file(), log.records(), texts(log.runs()), texts(log.beyond()));
+        }
     }
 
-    private static String text(ZxidRun run) {
-        return "%s-%s".formatted(Zxid.text(run.first()), Zxid.text(run.last()));
+    private static List<String> texts(List<ZxidRun> runs) {
+        return runs.stream()
+                .map(run -> Zxid.text(run.first()) + "-" + Zxid.text(run.last()))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.kube.api.ApiResource;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.util.Map;
 import java.util.Objects;
@@ -138,7 +139,7 @@ final class Journal {
                 "metadata",
                 Map.of("name", name, "resourceVersion", revision.orElse("")),
                 "data",
-                Map.of(KEY, Trees.json(fields)));
+                Map.of(KEY, JsonText.withNulls(fields)));
         Tree stored = revision.isEmpty()
                 ? namespace.create(ApiResource.CONFIG_MAPS, object)
                 : namespace.patch(ApiResource.CONFIG_MAPS, name, object);

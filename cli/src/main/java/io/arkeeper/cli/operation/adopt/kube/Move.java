@@ -12,6 +12,7 @@ import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.adopt.AdoptRequest;
 import io.arkeeper.cli.operation.adopt.Adoption;
 import io.arkeeper.cli.operation.release.ReleaseSteps;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.adopt.OldServers;
 import io.arkeeper.core.adopt.OldSettings;
 import io.arkeeper.core.volumes.VolumeChoice;
@@ -97,8 +98,8 @@ record Move(
     ChartValues values(Map<String, ?> defaults, Map<String, ?> required) {
         String settings = journal.facts().text("settings").orElse("{}");
         List<String> documents = new ArrayList<>(
-                request.values().over(settings, Trees.json(defaults)).documents());
-        documents.add(Trees.json(required));
+                request.values().over(settings, JsonText.withNulls(defaults)).documents());
+        documents.add(JsonText.withNulls(required));
         return new ChartValues(documents);
     }
 

@@ -5,7 +5,6 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,14 +69,6 @@ final class Trees {
                         ? overridden(below.tree(key), above.tree(key)).asMap()
                         : above.asMap().getOrDefault(key, value));
         return Tree.of("values", values);
-    }
-
-    static String json(Map<String, ?> fields) {
-        try {
-            return JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(fields);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** @param what names the text in messages */

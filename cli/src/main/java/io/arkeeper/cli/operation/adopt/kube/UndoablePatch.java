@@ -1,6 +1,7 @@
 package io.arkeeper.cli.operation.adopt.kube;
 
 import io.arkeeper.cli.ensemble.ReleaseName;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,8 @@ final class UndoablePatch {
         Map<String, String> added = new TreeMap<>(annotations);
         added.put(ADOPTED_BY, release.text());
         added.put(UNDO, "");
-        String undo = Trees.json(patch(inverse(annotations(object), added), inverse(object.tree("spec"), spec)));
+        String undo =
+                JsonText.withNulls(patch(inverse(annotations(object), added), inverse(object.tree("spec"), spec)));
         added.put(UNDO, annotations(object).text(UNDO).orElse(undo));
         return patch(added, spec);
     }

@@ -9,6 +9,7 @@ import io.arkeeper.cli.operation.adopt.AdoptResult;
 import io.arkeeper.cli.operation.adopt.AdoptResult.Outcome;
 import io.arkeeper.cli.operation.adopt.kube.Journal.Step;
 import io.arkeeper.cli.operation.adopt.kube.VolumePod.Task;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.cli.text.Plural;
 import io.arkeeper.core.adopt.OldSettings;
 import io.arkeeper.core.json.Tree;
@@ -81,7 +82,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         move.listener()
                 .note(
                         "The claims are ready. Now run 'helm upgrade %s' with this chart as the dependency, and these values for it: %s"
-                                .formatted(move.name(), Trees.json(values)));
+                                .formatted(move.name(), JsonText.withNulls(values)));
     }
 
     private void begin() throws InterruptedException {

@@ -7,6 +7,7 @@ import static io.arkeeper.cli.operation.adopt.kube.Examples.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class VolumePlanTest {
     @Test
     void theContentDecidesWhichVolumeIsForTheLog_alsoInTheNextRun() {
         VolumePlan plan = VolumePlan.read(
-                Trees.parse("journal", Trees.json(plan(GOOD, false).asMap())));
+                Trees.parse("journal", JsonText.withNulls(plan(GOOD, false).asMap())));
 
         assertThat(plan.newClaims(0, NEW, false))
                 .map(claim -> Trees.name(claim) + " " + Rebinding.volume(claim))
@@ -85,7 +86,7 @@ final class VolumePlanTest {
                 Map.of(0, patched(GOOD, tree(finding).asMap())),
                 new VolumePlan.Rules(OptionalInt.empty(), false, false, true));
 
-        assertThat(VolumePlan.read(Trees.parse("journal", Trees.json(plan.asMap())))
+        assertThat(VolumePlan.read(Trees.parse("journal", JsonText.withNulls(plan.asMap())))
                         .verdict())
                 .startsWith(verdict);
     }

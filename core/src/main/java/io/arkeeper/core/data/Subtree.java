@@ -1,4 +1,4 @@
-package io.arkeeper.core.report;
+package io.arkeeper.core.data;
 
 import io.arkeeper.core.json.JsonObject;
 import java.util.Optional;

@@ -1,0 +1,34 @@
+package io.arkeeper.core.data;
+
+import io.arkeeper.core.json.JsonObject;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A znode with its data.
+ *
+ * @param data in Base64; a member's answer has only one piece of it
+ */
+public record ZnodeDetails(
+        String path,
+        String data,
+        long bytes,
+        int version,
+        Instant created,
+        Instant modified,
+        String czxid,
+        String mzxid,
+        long children,
+        Optional<String> ephemeralOwner,
+        List<Grant> acl)
+        implements JsonObject {
+
+    /** @param id of a digest without its hash, as in {@code jane:x} */
+    public record Grant(String scheme, String id, String permissions) implements JsonObject {}
+
+    public byte[] content() {
+        return Base64.getDecoder().decode(data);
+    }
+}

@@ -57,9 +57,8 @@ record FieldReader(Tree parent, String key, Json options) {
         if (!options.ifHas().isEmpty()) {
             return parent.has(options.ifHas());
         }
-        return content instanceof Class<?> type && type.isRecord()
-                ? parent.child(key).isPresent()
-                : parent.has(key);
+        boolean isObject = content instanceof Class<?> type && type.isRecord();
+        return isObject ? parent.child(key).isPresent() : parent.has(key);
     }
 
     private Map<String, Object> values(Tree tree, Type type) {

@@ -124,6 +124,7 @@ public final class ApiServer {
             request.setHeader(
                     "Authorization", "Bearer " + Files.readString(token).strip());
             request.setHeader("Accept", "application/json");
+            request.setHeader("User-Agent", "arkeeper-member"); // for the API server's audit log
             return send(request, api, api.getScheme().equals("https") ? currentTrust() : trust);
         } catch (IOException | GeneralSecurityException e) {
             throw new Silence("Kubernetes' API does not answer: " + e, true);

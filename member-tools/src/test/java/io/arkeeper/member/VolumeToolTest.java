@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.arkeeper.core.adopt.OldReading;
 import io.arkeeper.member.common.MemberFailure;
+import io.arkeeper.testing.GoldenJson;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -200,6 +201,17 @@ final class VolumeToolTest {
         snapshot("old/data", other);
 
         assertThat(run("inspect", volumes)).containsEntry("differs", true);
+    }
+
+    @Test
+    void itsReportsKeepTheirJson() throws IOException {
+        String volumes = server("old/data", "old-log");
+        String had = "had=" + new OldReading(ZXID, ZXID, 6, "leader", 9).text();
+        Map<String, Object> full = run("inspect", volumes, had);
+        write("old/data/version-2/snapshot.0", "damaged");
+        Map<String, Object> unusable = run("inspect", volumes);
+
+        GoldenJson.assertWritten("volume-tool", full, List.of(unusable, run("give-back", volumes), run("nothing")));
     }
 
     private static Map<String, Object> run(String... arguments) {

@@ -3,9 +3,11 @@ package io.arkeeper.member;
 import static io.arkeeper.testing.GoldenJson.assertWritten;
 import static io.arkeeper.testing.GoldenJson.assertWrittenAndRead;
 import static java.util.Optional.empty;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.MemberId;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;
 import io.arkeeper.core.adopt.OldServers;
@@ -20,16 +22,26 @@ import io.arkeeper.core.report.Coverage;
 import io.arkeeper.core.report.SwitchOrder;
 import io.arkeeper.member.disk.AdoptionNote;
 import io.arkeeper.member.disk.DiskPaths;
+import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.disk.RestoreFiles;
+import io.arkeeper.member.disk.RestoreOrder;
+import io.arkeeper.member.repair.Repair;
 import io.arkeeper.member.server.files.DatabaseReport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JSON about a member's volume. */
 final class MemberJsonTest {
@@ -58,6 +70,86 @@ final class MemberJsonTest {
                 List.of(), List.of(), new Epochs(OptionalLong.empty(), OptionalLong.empty(), List.of()));
 
         assertWritten("member-disk", new DatabaseReport(full).fields(), new DatabaseReport(sparse).fields());
+    }
+
+    @Test
+    void copies(@TempDir Path volume) throws IOException {
+        try (MemberDisk disk = MemberDisk.open(volume, empty())) {
+            Repair repair = new Repair(null, () -> Optional.of(disk), Optional::empty, Optional::empty);
+            Map<String, Object> sparse = repair.copies();
+            Path copy = Files.createDirectory(volume.resolve("set-aside"));
+            Files.writeString(copy.resolve("log.1"), "12345");
+            Files.setLastModifiedTime(copy, FileTime.from(Instant.parse("2026-11-23T09:00:00.250Z")));
+            String full = JSON.std.asString(repair.copies()).replace(volume.toString(), "/data");
+
+            assertWritten("member-copies", JSON.std.mapFrom(full), sparse);
+        }
+    }
+
+    /** The order of a restore has the same fields in a request and on the volume. */
+    @Test
+    void restoreOrder(@TempDir Path volume) {
+        RestoreFiles files = new RestoreFiles(new DiskPaths(volume, empty()));
+        Path file = volume.resolve("restore/expected.json");
+        EnsembleId ensemble = new EnsembleId("00000000000000f3");
+
+        assertWrittenAndRead(
+                "restore-order",
+                order -> {
+                    files.expect(order);
+                    try {
+                        return new TreeMap<>(JSON.std.mapFrom(Files.readString(file)));
+                    } catch (IOException e) {
+                        throw new AssertionError(e);
+                    }
+                },
+                json -> {
+                    try {
+                        Files.writeString(
+                                file,
+                                JSON.std
+                                        .with(JSON.Feature.WRITE_NULL_PROPERTIES)
+                                        .asString(json));
+                    } catch (IOException e) {
+                        throw new AssertionError(e);
+                    }
+                    return files.expected().orElseThrow();
+                },
+                new RestoreOrder(ensemble, new MemberId(2), 6, Set.of(new MemberId(3), new MemberId(1))),
+                new RestoreOrder(ensemble, new MemberId(1), 0, Set.of()));
+    }
+
+    /** An order that passes reaches the question whether the member adopts an ensemble, which ends it here. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"id":"a","epoch":4,"skip":0,"restorable":"0x6"}    | passes
+            {"id":"a","epoch":4,"restorable":"0x6","newer":1}   | passes
+            {"id":"a","epoch":4,"skip":1,"restorable":"0x6"}    | does not skip
+            {"id":"a","epoch":4,"skip":"0","restorable":"0x6"}  | does not skip
+            {"id":"a","epoch":4,"skip":null,"restorable":"0x6"} | null
+            {"epoch":4,"restorable":"0x6"}                      | lacks id, epoch or restorable
+            {"id":7,"epoch":4,"restorable":"0x6"}               | lacks id, epoch or restorable
+            {"id":"a","restorable":"0x6"}                       | lacks id, epoch or restorable
+            {"id":"a","epoch":"4","restorable":"0x6"}           | lacks id, epoch or restorable
+            {"id":"a","epoch":4}                                | lacks id, epoch or restorable
+            {"id":"a","epoch":4,"restorable":6}                 | lacks id, epoch or restorable
+            zk-0                                                | is not JSON
+            """)
+    void recoveryOrder(String order, String outcome, @TempDir Path volume) throws IOException {
+        try (MemberDisk disk = MemberDisk.open(volume, empty())) {
+            Repair repair = new Repair(
+                    null,
+                    () -> Optional.of(disk),
+                    () -> {
+                        throw new IllegalStateException("passes");
+                    },
+                    Optional::empty);
+
+            assertThatThrownBy(() -> {
+                        throw new IllegalStateException(repair.recover(order).reason());
+                    })
+                    .hasMessageContaining(outcome);
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.local.LocalMembers;
@@ -12,6 +13,7 @@ import io.arkeeper.core.recovery.DiskReport.Empty;
 import io.arkeeper.core.recovery.DiskReport.Holds;
 import io.arkeeper.core.recovery.DiskReport.Silent;
 import io.arkeeper.core.recovery.OperatorChoices;
+import io.arkeeper.testing.GoldenJson;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,6 +119,19 @@ final class RecoveryTest {
                         "zk-1 moved its data aside",
                         "zk-4 serves again with its data up to 0x400000002",
                         "all members serve again");
+    }
+
+    @Test
+    void theOrderKeepsItsJson() throws Exception {
+        GoldenJson.assertWritten("recovery-order", order(4, "0x400000002"), order(0, "0x0"));
+    }
+
+    private Map<String, Object> order(int epoch, String zxid) throws Exception {
+        members.leader = "";
+        members.holding("zk-4", epoch, zxid);
+        recover();
+        return JSON.std.mapFrom(
+                members.orders.getLast().replace("zk-4 /recover ", "").replace("ID", "\"id\":\"random\""));
     }
 
     @Test

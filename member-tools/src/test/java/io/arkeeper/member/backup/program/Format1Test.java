@@ -7,6 +7,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.Replay;
@@ -18,8 +19,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +33,8 @@ import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An encrypted backup that version 0.1.0 wrote. Every later version must read it, so it is never written again. */
 final class Format1Test {
@@ -126,6 +131,27 @@ final class Format1Test {
         Files.delete(files.get(2));
 
         GoldenJson.assertWritten("program-list", list(), whole);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"verify", "prepare"})
+    void itsResultsKeepTheirJson(String task, @TempDir Path volume) throws Exception {
+        Map<String, Object> request =
+                new HashMap<>(Map.of("task", task, "keys", List.of(KEY), "volume", volume.toString(), "epoch", 40));
+        Map<String, Object> sparse = result(request);
+        PresentData unsaved =
+                new PresentData("0".repeat(16), 0x900000001L, Optional.of(99L), -1, Optional.empty(), Duration.ZERO);
+        request.put("present", unsaved.toMap());
+
+        GoldenJson.assertWritten("program-" + task, result(request), sparse);
+    }
+
+    /** The identity of a restored ensemble is random. */
+    private Map<String, Object> result(Map<String, Object> request) throws Exception {
+        return JSON.std.mapFrom(run(request)
+                .replace("RESULT ", "")
+                .replace(copy.toString(), "/backup")
+                .replaceAll("\"[0-9a-f]{16}\"", "\"00000000000000f3\""));
     }
 
     private Map<String, Object> list() throws Exception {

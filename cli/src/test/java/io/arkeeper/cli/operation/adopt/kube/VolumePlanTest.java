@@ -9,10 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.testing.GoldenJson;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +59,37 @@ final class VolumePlanTest {
     void unusableVolumesAreRefused(String finding, String message) {
         assertThatThrownBy(() -> plan(patched(GOOD, tree(finding).asMap()), false))
                 .hasMessageContaining(message);
+    }
+
+    /** The sparse part says what becomes of the plan without each field. */
+    @Test
+    void aReportWithoutAFieldPermitsWhatItAlwaysDid() {
+        Tree full = patched(
+                GOOD,
+                tree("{version: 2, snapshots: a, logs: b, ofMember: false, znodes: 5, digest: aa, differs: false,"
+                                + " compared: true, sentence: good}")
+                        .asMap());
+        Map<String, Object> outcomes = new TreeMap<>();
+        for (String field : full.keys()) {
+            Map<String, Object> others = full.asMap();
+            others.remove(field);
+            outcomes.put(field, outcome(Tree.of("report", others), full));
+        }
+
+        GoldenJson.assertWritten("command-volume-plan", outcome(full, full), outcomes);
+    }
+
+    private String outcome(Tree found, Tree arrived) {
+        try {
+            VolumePlan plan = plan(found, false);
+            return "%s; arrives: %s; %s"
+                    .formatted(
+                            plan.names(0),
+                            plan.hasArrived(0, arrived),
+                            plan.verdict().split("[:,]")[0]);
+        } catch (VolumePlan.Refusal | NoSuchElementException e) {
+            return "refused";
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Reads one field as the type of a record's component. The tree decides how strict that is, and words each refusal. */
@@ -33,6 +34,7 @@ record FieldReader(Tree parent, String key, Json options) {
                 required((options.zxid() ? parent.zxid(key) : parent.number(key))
                         .or(() -> otherwise.map(Long::valueOf)));
             case "OptionalInt" -> parent.integer(key).map(OptionalInt::of).orElseGet(OptionalInt::empty);
+            case "OptionalLong" -> parent.has(key) ? OptionalLong.of((Long) read(long.class)) : OptionalLong.empty();
             case "Instant" -> required(parent.instant(key));
             case "Duration" -> Duration.ofMillis((Long) read(long.class));
             default -> throw new IllegalArgumentException(type + " cannot be read from JSON");

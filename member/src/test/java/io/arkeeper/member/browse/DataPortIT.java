@@ -4,16 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.json.Tree;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.GoldenJson;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -31,7 +36,7 @@ final class DataPortIT {
 
     private static final String ADDRESS = "127.0.77.1";
     private static final String HOST = "Host: " + ADDRESS + ":8081\r\n";
-    private static final String JSON = "Content-Type: application/json\r\n";
+    private static final String JSON_TYPE = "Content-Type: application/json\r\n";
     private static final int REQUEST_BYTES = 17 + 100 * (17 + "/x/n000".length()); // a hundred deletes
 
     private static TestMember member;
@@ -51,12 +56,16 @@ final class DataPortIT {
     }
 
     private static int status(String request, String headers, String body) throws IOException {
+        return Integer.parseInt(response(request, headers, body).substring(9, 12));
+    }
+
+    private static String response(String request, String headers, String body) throws IOException {
         try (Socket socket = new Socket(ADDRESS, 8081)) {
             socket.getOutputStream()
                     .write("%s HTTP/1.1\r\n%sContent-Length: %d\r\nConnection: close\r\n\r\n%s"
                             .formatted(request, headers, body.length(), body)
                             .getBytes(UTF_8));
-            return Integer.parseInt(new String(socket.getInputStream().readNBytes(12), UTF_8).substring(9));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
     }
 
@@ -77,7 +86,7 @@ final class DataPortIT {
                 HOST + "Sec-Fetch-Site: cross-site\r\n",
                 "Host: page.example:8081\r\n",
                 "Host: 127.0.0.1.page.example\r\n")) {
-            assertThat(status("POST /data/create", page + JSON, create))
+            assertThat(status("POST /data/create", page + JSON_TYPE, create))
                     .as(page)
                     .isEqualTo(403);
             assertThat(status("POST /superuser", page, "0x1 jane")).as(page).isEqualTo(403);
@@ -86,7 +95,7 @@ final class DataPortIT {
         assertThat(status("POST /data/create", HOST + "Content-Type: text/plain\r\n", create))
                 .isEqualTo(415);
         assertThat(exists("/page")).isFalse();
-        assertThat(status("POST /data/create", HOST + JSON, create)).isEqualTo(200);
+        assertThat(status("POST /data/create", HOST + JSON_TYPE, create)).isEqualTo(200);
         assertThat(exists("/page")).isTrue();
     }
 
@@ -108,11 +117,39 @@ final class DataPortIT {
                 "{\"path\":\"/m\",\"user\":\"jane\"}",
                 "{\"path\":\"/m\",\"user\":\"jane\",\"data\":[\"?\"]}",
                 "{\"path\":\"/m\",\"user\":\"a\\nb\",\"data\":[]}")) {
-            assertThat(status("POST /data/create", HOST + JSON, body)).as(body).isEqualTo(400);
+            assertThat(status("POST /data/create", HOST + JSON_TYPE, body))
+                    .as(body)
+                    .isEqualTo(400);
         }
-        assertThat(status("POST /data/sizes", HOST + JSON, "{\"path\":\"/zookeeper\",\"after\":\"/zookeeper2\"}"))
+        assertThat(status("POST /data/sizes", HOST + JSON_TYPE, "{\"path\":\"/zookeeper\",\"after\":\"/zookeeper2\"}"))
                 .isEqualTo(400);
         assertThat(exists("/m")).isFalse();
+    }
+
+    @Test
+    void theAnswersKeepTheirJson() throws Exception {
+        String change = "{'path':'/json','user':'jane','data':[],'version':0,'fingerprint':'%s'}";
+        Map<String, Object> full = new LinkedHashMap<>();
+        Map<String, Object> sparse = new LinkedHashMap<>();
+
+        full.put("state", answer("state", "{}"));
+        sparse.put("owners", answer("owners", "{'paths':['/json']}"));
+        full.put("create", answer("create", change));
+        full.put("owners", GoldenJson.sorted(answer("owners", "{'paths':['/json'],'zxid':'0x0'}"), "znodes"));
+        full.put("write", answer("write", change));
+        sparse.put("write", answer("write", change));
+        String fingerprint = Tree.strict(answer("deletion", change)).requiredText("fingerprint");
+        full.put("delete", answer("delete", change.formatted(fingerprint)));
+
+        GoldenJson.assertWritten("member-data", full, sparse);
+    }
+
+    /** The values that differ from run to run are replaced by fixed ones. */
+    private static Map<String, Object> answer(String route, String request) throws IOException {
+        String response = response("POST /data/" + route, HOST + JSON_TYPE, request.replace('\'', '"'));
+        return JSON.std.mapFrom(response.substring(response.indexOf("\r\n\r\n"))
+                .replaceFirst("(?<=\"zxid\":\")0x\\p{XDigit}+", "0x1")
+                .replaceFirst("(?<=\"ensemble\":\")\\p{XDigit}+", "00000000000000f3"));
     }
 
     private interface Disturbance {

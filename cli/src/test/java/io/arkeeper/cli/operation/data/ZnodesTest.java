@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.EnsembleHealth;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet.Answer;
@@ -11,10 +12,14 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.testing.NoEnsemble;
 import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.testing.GoldenJson;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +33,7 @@ final class ZnodesTest {
     private static final String ENDLESS = "{'zxid':'0x7','visited':5,'bytes':0,'next':'/n'}";
 
     private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<Map.Entry<String, String>> sent = new CopyOnWriteArrayList<>();
 
     private static Answer json(String text) {
         return new Answer(200, text.replace('\'', '"'));
@@ -53,6 +59,7 @@ final class ZnodesTest {
             @Override
             public Answer postControl(String pod, int controlPort, String path, String body) {
                 asked.add(pod + path);
+                sent.add(Map.entry(path, body));
                 return path.equals("/data/state")
                         ? json("{'zxid':'0x5','requestBytes':100,'ensemble':'one'}")
                         : members.apply(pod, body);
@@ -151,5 +158,41 @@ final class ZnodesTest {
 
             assertThat(znodes.subtrees(from, from.plusSeconds(3600)).from()).contains(from);
         }
+    }
+
+    @Test
+    void theRequestsKeepTheirRoutesAndJson() throws IOException {
+        String everyAnswer = """
+                {'zxid':'0x7','visited':1,'total':0,'data':'AQI=','bytes':2,'version':1,'czxid':'0x1','mzxid':'0x2',
+                 'created':'2026-01-01T10:00:00Z','modified':'2026-01-01T10:00:00Z','znodes':1,'ephemerals':0,'fingerprint':'ff'%s}""";
+        Znodes walks =
+                znodes((_, request) -> json(everyAnswer.formatted(request.contains("after") ? "" : ",'next':'/a/b'")));
+        Znodes pieces =
+                znodes((_, _) -> json(everyAnswer.replace("AQI=", "AQ==").formatted(",'children':0")));
+
+        walks.children("/a", Optional.of("b"), "c");
+        walks.search("/a", "b", true, _ -> {});
+        walks.sizes("/a", _ -> {});
+        walks.subtrees(Instant.EPOCH, Instant.EPOCH.plusMillis(1500));
+        pieces.znode("/a");
+        walks.write("/a", new byte[] {1, 2}, 3, Optional.of("0x4"));
+        walks.create("/a", new byte[] {1, 2});
+        walks.deletionOf("/a");
+        walks.delete("/a", "ff");
+        List<Object> full = takeSent();
+        walks.children("/", Optional.empty(), "");
+        walks.search("/", "b", false, _ -> {});
+        walks.write("/a", new byte[0], 0);
+
+        GoldenJson.assertWritten("command-data-requests", full, takeSent());
+    }
+
+    private List<Object> takeSent() throws IOException {
+        List<Object> requests = new ArrayList<>();
+        for (Map.Entry<String, String> request : sent.stream().distinct().toList()) {
+            requests.add(Map.of(request.getKey(), new TreeMap<>(JSON.std.mapFrom(request.getValue()))));
+        }
+        sent.clear();
+        return requests;
     }
 }

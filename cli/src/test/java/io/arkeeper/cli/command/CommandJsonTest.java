@@ -93,22 +93,21 @@ final class CommandJsonTest {
 
     @Test
     void series() {
-        List<Series.Point> points = List.of(
-                new Series.Point(
-                        10,
-                        3,
-                        Optional.of(1.5),
-                        Optional.of(2.0),
-                        Optional.of(0.25),
-                        Optional.of(4L),
-                        Optional.of(5L),
-                        Optional.of(6L)),
-                new Series.Point(20, 0, empty(), empty(), empty(), empty(), empty(), empty()));
+        Series full = new Series(
+                List.of(10L, 20L),
+                10,
+                List.of(Optional.of(1.5), empty()),
+                List.of(Optional.of(2.0), empty()),
+                List.of(Optional.of(0.25), empty()),
+                List.of(Optional.of(4L), empty()),
+                List.of(Optional.of(5L), empty()),
+                List.of(Optional.of(6L), empty()),
+                List.of(3, 0),
+                List.of("zk-1"));
+        Series sparse = new Series(
+                List.of(), 10, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
-        assertWritten(
-                "console-series",
-                new Series(points, List.of("zk-1")).toMap(),
-                new Series(List.of(), List.of()).toMap());
+        assertWritten("console-series", full.toMap(), sparse.toMap());
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.arkeeper.member.activity;
 
-import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.ActivityApi;
+import io.arkeeper.core.report.ActivityApi.Buckets;
+import io.arkeeper.core.report.ActivityApi.Counts;
+import io.arkeeper.core.report.ActivityApi.Ends;
+import io.arkeeper.core.report.ActivityApi.Totals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,7 +12,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -83,7 +85,7 @@ public final class Activity implements AutoCloseable {
         }
         if (start(now) > open.from()) {
             buckets.addLast(open.until(start(open.from()) + BUCKET, holdings.get()));
-            buckets.removeIf(bucket -> bucket.to() <= now - KEPT);
+            buckets.removeIf(bucket -> bucket.totals().to() <= now - KEPT);
             open = new OpenBucket(start(now));
         }
         return Math.max(now, open.from());
@@ -94,63 +96,55 @@ public final class Activity implements AutoCloseable {
     }
 
     /** The same as {@link #between} until now. */
-    public Map<String, Object> last(Duration time) {
+    public Counts last(Duration time) {
         return between(clock.instant().minus(time), Instant.ofEpochMilli(Long.MAX_VALUE));
     }
 
     /** The sum of the buckets that a period touches. */
-    public Map<String, Object> between(Instant earliest, Instant latest) {
+    public Counts between(Instant earliest, Instant latest) {
         long from = start(earliest.toEpochMilli());
-        FieldWriter fields = new FieldWriter();
+        long to;
+        long since;
+        Ends ends;
         List<Bucket> touched = new ArrayList<>();
         synchronized (this) {
             long now = count();
-            long to = latest.toEpochMilli() >= now ? now : Math.min(now, start(latest.toEpochMilli() + BUCKET - 1));
+            to = latest.toEpochMilli() >= now ? now : Math.min(now, start(latest.toEpochMilli() + BUCKET - 1));
             buckets.stream()
-                    .filter(bucket -> bucket.to() > from && bucket.from() < to)
+                    .filter(bucket ->
+                            bucket.totals().to() > from && bucket.totals().from() < to)
                     .forEach(touched::add);
             if (to == now && from <= now) {
                 touched.add(open.until(now, holdings.get()));
             }
-            long since = buckets.isEmpty() ? open.from() : buckets.getFirst().from();
-            fields.put("from", Instant.ofEpochMilli(from))
-                    .put("to", Instant.ofEpochMilli(to))
-                    .put("since", Instant.ofEpochMilli(since))
-                    .putAll(sessions.endedAsMap(Instant.ofEpochMilli(from), Instant.ofEpochMilli(to)));
+            since = buckets.isEmpty()
+                    ? open.from()
+                    : buckets.getFirst().totals().from();
+            ends = sessions.endedBetween(Instant.ofEpochMilli(from), Instant.ofEpochMilli(to));
         }
-        return fields.put("requests", sum(touched, bucket -> bucket.reads() + bucket.writes()))
-                .put("unattributed", sum(touched, Bucket::unattributed))
-                .put(
-                        "clients",
-                        Ranking.sum(touched.stream().map(Bucket::clients).toList())
-                                .kept(CLIENTS)
-                                .asMap(Caller::toMap))
-                .put(
-                        "paths",
-                        Ranking.sum(touched.stream().map(Bucket::paths).toList())
-                                .kept(PATHS)
-                                .asMap(path -> Map.of("path", path)))
-                .put(
-                        "holders",
-                        touched.reversed().stream()
-                                .findFirst()
-                                .flatMap(Bucket::holdings)
-                                .map(Holdings::holders))
-                .toMap();
+        return new Counts(
+                Instant.ofEpochMilli(from),
+                Instant.ofEpochMilli(to),
+                Instant.ofEpochMilli(since),
+                ends,
+                sum(touched, totals -> totals.reads() + totals.writes()),
+                sum(touched, Totals::unattributed),
+                Ranking.sum(touched.stream().map(Bucket::clients).toList())
+                        .kept(CLIENTS)
+                        .busiest(),
+                Ranking.sum(touched.stream().map(Bucket::paths).toList())
+                        .kept(PATHS)
+                        .busiest(),
+                touched.reversed().stream().findFirst().flatMap(Bucket::holders));
     }
 
-    /** The totals of each bucket that has ended. */
-    public Map<String, Object> series() {
-        List<Bucket> ended;
-        synchronized (this) {
-            count();
-            ended = List.copyOf(buckets);
-        }
-        return Map.of("buckets", ended.stream().map(Bucket::totalsAsMap).toList());
+    public synchronized Buckets series() {
+        count();
+        return new Buckets(buckets.stream().map(Bucket::totals).toList());
     }
 
-    private static long sum(List<Bucket> buckets, ToLongFunction<Bucket> value) {
-        return buckets.stream().mapToLong(value).sum();
+    private static long sum(List<Bucket> buckets, ToLongFunction<Totals> value) {
+        return buckets.stream().map(Bucket::totals).mapToLong(value).sum();
     }
 
     @Override

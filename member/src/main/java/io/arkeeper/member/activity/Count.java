@@ -1,6 +1,7 @@
 package io.arkeeper.member.activity;
 
-import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.report.ActivityApi.Caller;
+import io.arkeeper.core.report.ActivityApi.Load;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -104,18 +105,18 @@ final class Count<K> {
         return bytes;
     }
 
-    Map<String, Object> asMap(Map<String, ?> name) {
-        return new FieldWriter()
-                .putAll(name)
-                .put("reads", reads)
-                .put("writes", writes)
-                .put("bytes", bytes)
-                .put("missed", missed)
-                .put("sessions", sessions)
-                .put("first", Instant.ofEpochMilli(first))
-                .put("last", Instant.ofEpochMilli(last))
-                .put("topPath", topPath().map(Map.Entry::getKey))
-                .put("topPathRequests", topPath().map(Map.Entry::getValue))
-                .toMap();
+    Load load() {
+        return new Load(
+                key instanceof Caller caller ? Optional.of(caller) : Optional.empty(),
+                key instanceof String path ? Optional.of(path) : Optional.empty(),
+                reads,
+                writes,
+                bytes,
+                missed,
+                sessions,
+                Instant.ofEpochMilli(first),
+                Instant.ofEpochMilli(last),
+                topPath().map(Map.Entry::getKey),
+                topPath().map(Map.Entry::getValue));
     }
 }

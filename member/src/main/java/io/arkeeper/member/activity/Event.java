@@ -1,5 +1,6 @@
 package io.arkeeper.member.activity;
 
+import io.arkeeper.core.report.ActivityApi.Caller;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.arkeeper.member.activity;
 
+import io.arkeeper.core.report.ActivityApi.Caller;
+import io.arkeeper.core.report.ActivityApi.Totals;
 import java.util.Optional;
 
 /** The bucket that takes the requests of now. */
@@ -45,15 +47,17 @@ final class OpenBucket {
     }
 
     Bucket until(long to, Optional<Holdings> holdings) {
-        return new Bucket(
+        Totals totals = new Totals(
                 from,
                 to,
                 reads,
                 writes,
                 unattributed,
                 latencyMillis,
-                clients.ranking().kept(CLIENTS),
-                paths.ranking().kept(PATHS),
-                holdings);
+                holdings.map(Holdings::connections),
+                holdings.map(Holdings::znodes),
+                holdings.map(Holdings::watches));
+        return new Bucket(
+                totals, clients.ranking().kept(CLIENTS), paths.ranking().kept(PATHS), holdings.map(Holdings::holders));
     }
 }

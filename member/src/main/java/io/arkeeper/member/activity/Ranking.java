@@ -1,12 +1,12 @@
 package io.arkeeper.member.activity;
 
+import io.arkeeper.core.report.ActivityApi.Busiest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -78,13 +78,7 @@ record Ranking<K>(List<Count<K>> counts, long unlisted) {
                 top.unlisted);
     }
 
-    Map<String, Object> asMap(Function<K, Map<String, ?>> name) {
-        return Map.of(
-                "unlisted",
-                unlisted,
-                "counts",
-                counts.stream()
-                        .map(count -> count.asMap(name.apply(count.key())))
-                        .toList());
+    Busiest busiest() {
+        return new Busiest(unlisted, counts.stream().map(Count::load).toList());
     }
 }

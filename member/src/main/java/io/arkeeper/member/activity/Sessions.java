@@ -1,12 +1,12 @@
 package io.arkeeper.member.activity;
 
-import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.report.ActivityApi;
+import io.arkeeper.core.report.ActivityApi.Caller;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -24,16 +24,14 @@ final class Sessions {
     }
 
     private record End(Event.Ended event, Optional<Seen> seen) {
-        Map<String, Object> asMap() {
-            return new FieldWriter()
-                    .putAll(seen.map(known -> known.caller.toMap()).orElse(Map.of()))
-                    .put("seen", seen.map(known -> Instant.ofEpochMilli(known.at)))
-                    .put("session", "0x" + Long.toHexString(event.session()))
-                    .put("at", event.at())
-                    .put("expired", event.hasExpired())
-                    .put("ephemerals", event.ephemerals())
-                    .put("ephemeralPaths", event.ephemeralPaths())
-                    .toMap();
+        ActivityApi.End listed() {
+            return new ActivityApi.End(
+                    seen.map(known -> new ActivityApi.Seen(known.caller, Instant.ofEpochMilli(known.at))),
+                    "0x" + Long.toHexString(event.session()),
+                    event.at(),
+                    event.hasExpired(),
+                    event.ephemerals(),
+                    event.ephemeralPaths());
         }
     }
 
@@ -82,20 +80,18 @@ final class Sessions {
     }
 
     /** The newest of those that ended in a period. */
-    Map<String, Object> endedAsMap(Instant from, Instant to) {
+    ActivityApi.Ends endedBetween(Instant from, Instant to) {
         List<List<End>> kinds = Stream.of(expired, closed)
                 .map(ends -> ends.stream()
                         .filter(end -> !end.event().at().isBefore(from)
                                 && !end.event().at().isAfter(to))
                         .toList())
                 .toList();
-        return Map.of(
-                "ended",
+        return new ActivityApi.Ends(
                 kinds.stream()
                         .flatMap(ends -> ends.stream().limit(LISTED))
-                        .map(End::asMap)
+                        .map(End::listed)
                         .toList(),
-                "moreEnded",
                 !forgottenUntil.isBefore(from) || kinds.stream().anyMatch(ends -> ends.size() > LISTED));
     }
 }

@@ -1,12 +1,12 @@
 package io.arkeeper.member.http;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.report.ActivityApi;
 import io.arkeeper.member.activity.Activity;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,10 +45,10 @@ record ActivityRoutes(Supplier<Optional<Activity>> activity) {
         return Instant.ofEpochMilli(Long.parseLong(millis));
     }
 
-    private HttpAnswer answer(Function<Activity, Map<String, Object>> question) throws IOException {
+    private HttpAnswer answer(Function<Activity, JsonObject> question) throws IOException {
         Optional<Activity> counts = activity.get();
         return counts.isPresent()
-                ? HttpAnswer.json(JSON.std.asString(question.apply(counts.get())))
+                ? HttpAnswer.json(JSON.std.asString(question.apply(counts.get()).toMap()))
                 : HttpAnswer.text(503, "its server has not started");
     }
 }

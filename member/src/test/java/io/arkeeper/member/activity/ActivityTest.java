@@ -3,6 +3,8 @@ package io.arkeeper.member.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.ActivityApi.Caller;
+import io.arkeeper.core.report.ActivityApi.Holder;
 import io.arkeeper.testing.GoldenJson;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +38,7 @@ final class ActivityTest {
     }
 
     private Tree hour() {
-        return Tree.strict(activity.last(Duration.ofHours(1)));
+        return Tree.strict(activity.last(Duration.ofHours(1)).toMap());
     }
 
     @Test
@@ -47,14 +49,15 @@ final class ActivityTest {
             }
             pass(10);
         }
-        Tree period = Tree.strict(activity.between(START.plusSeconds(15), START.plusSeconds(30)));
+        Tree period = Tree.strict(
+                activity.between(START.plusSeconds(15), START.plusSeconds(30)).toMap());
 
         assertThat(period.asMap())
                 .containsAllEntriesOf(
                         Map.of("from", "2026-11-23T12:00:10Z", "to", "2026-11-23T12:00:30Z", "requests", 6L));
         assertThat(period.tree("clients").trees("counts").getFirst().asMap())
                 .containsAllEntriesOf(Map.of("reads", 6L, "bytes", 60L, "missed", 0L, "sessions", 1, "topPath", "/a"));
-        assertThat(Tree.strict(activity.series()).trees("buckets"))
+        assertThat(Tree.strict(activity.series().toMap()).trees("buckets"))
                 .extracting(bucket -> bucket.requiredNumber("reads"))
                 .containsExactly(1L, 2L, 4L, 8L, 16L);
     }
@@ -65,7 +68,7 @@ final class ActivityTest {
             ask(1, "/a", 10);
             pass(10);
         }
-        assertThat(Tree.strict(activity.series()).trees("buckets")).hasSize(360);
+        assertThat(Tree.strict(activity.series().toMap()).trees("buckets")).hasSize(360);
         assertThat(hour().instant("since")).contains(START.plusSeconds(400));
 
         pass(-600);
@@ -157,7 +160,7 @@ final class ActivityTest {
                 .containsAllEntriesOf(Map.of("address", "client7", "expired", true, "ephemerals", 4));
         assertThat(hour().isTrue("moreEnded")).isTrue();
         pass(60);
-        assertThat(Tree.strict(activity.last(Duration.ofSeconds(10))).trees("ended"))
+        assertThat(Tree.strict(activity.last(Duration.ofSeconds(10)).toMap()).trees("ended"))
                 .isEmpty();
     }
 
@@ -168,8 +171,8 @@ final class ActivityTest {
                 3,
                 4,
                 5,
-                Optional.of(List.of(new Holdings.Holder(solr, -2, 6))),
-                List.of(new Holdings.Holder(caller(1), 1, 7)));
+                Optional.of(List.of(new Holder(solr, "0xfffffffffffffffe", 6))),
+                List.of(new Holder(caller(1), "0x1", 7)));
         try (Activity serving = new Activity(now::get, () -> Optional.of(holdings))) {
             serving.inbox().add(new Event.Answered(solr, -2, Optional.of("/a"), true, 8, 9));
             serving.inbox().add(Event.Ended.of(-2, START.plusSeconds(1), true, List.of("/e")));
@@ -177,8 +180,13 @@ final class ActivityTest {
             pass(10);
 
             GoldenJson.assertWritten(
-                    "member-activity", sorted(serving.last(Duration.ofMinutes(1))), sorted(hour().asMap()));
-            GoldenJson.assertWritten("member-activity-series", serving.series(), activity.series());
+                    "member-activity",
+                    sorted(serving.last(Duration.ofMinutes(1)).toMap()),
+                    sorted(hour().asMap()));
+            GoldenJson.assertWritten(
+                    "member-activity-series",
+                    serving.series().toMap(),
+                    activity.series().toMap());
         }
     }
 

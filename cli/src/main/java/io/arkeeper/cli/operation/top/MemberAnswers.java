@@ -7,12 +7,14 @@ import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.json.UnusableContent;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -22,14 +24,12 @@ import java.util.stream.Stream;
  *
  * @param failures a sentence for each other pod
  */
-record MemberAnswers(SequencedMap<String, Tree> answers, SequencedMap<String, String> failures) {
+record MemberAnswers<T extends Record & JsonObject>(
+        SequencedMap<String, T> answers, SequencedMap<String, String> failures) {
     private static final int NOT_FOUND = 404;
 
-    /**
-     * @param field which each answer has
-     * @throws CommandFailure if no member answers
-     */
-    static MemberAnswers of(Ensemble ensemble, String path, String field) {
+    /** @throws CommandFailure if no member answers */
+    static <T extends Record & JsonObject> MemberAnswers<T> of(Ensemble ensemble, String path, Class<T> type) {
         EnsembleState state = ensemble.state();
         Map<String, CompletableFuture<HttpGet.Answer>> asked = new LinkedHashMap<>();
         for (String pod : state.podNames()) {
@@ -37,8 +37,8 @@ record MemberAnswers(SequencedMap<String, Tree> answers, SequencedMap<String, St
                     pod,
                     ParallelRequests.ask(() -> ensemble.getControl(pod, state.controlPort(pod), path, Ensemble.SHORT)));
         }
-        MemberAnswers all = new MemberAnswers(new LinkedHashMap<>(), new LinkedHashMap<>());
-        asked.forEach((pod, answer) -> all.add(pod, ParallelRequests.answer(answer), field));
+        MemberAnswers<T> all = new MemberAnswers<>(new LinkedHashMap<>(), new LinkedHashMap<>());
+        asked.forEach((pod, answer) -> all.add(pod, ParallelRequests.answer(answer), type));
         if (all.answers.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.TOO_LATE,
@@ -52,7 +52,7 @@ record MemberAnswers(SequencedMap<String, Tree> answers, SequencedMap<String, St
         return all;
     }
 
-    private void add(String pod, HttpGet.Answer answer, String field) {
+    private void add(String pod, HttpGet.Answer answer, Class<T> type) {
         if (answer.status() == NOT_FOUND) {
             failures.put(pod, pod + " runs an earlier release, which does not count requests; upgrade it.");
         } else if (!answer.isSuccess()) {
@@ -61,20 +61,14 @@ record MemberAnswers(SequencedMap<String, Tree> answers, SequencedMap<String, St
                     "%s did not answer (%s), so its clients are missing."
                             .formatted(pod, answer.body().strip()));
         } else {
-            read(answer.body())
-                    .filter(tree -> tree.has(field))
-                    .ifPresentOrElse(
-                            tree -> answers.put(pod, tree),
-                            () -> failures.put(
-                                    pod, pod + " sent an answer that cannot be read, so its clients are missing."));
-        }
-    }
-
-    private static Optional<Tree> read(String json) {
-        try {
-            return Optional.ofNullable(JSON.std.mapFrom(json)).map(Tree::strict);
-        } catch (IOException e) {
-            return Optional.empty();
+            try {
+                answers.put(
+                        pod,
+                        Tree.strict(Objects.requireNonNullElse(JSON.std.mapFrom(answer.body()), Map.of()))
+                                .as(type));
+            } catch (IOException | UnusableContent e) {
+                failures.put(pod, pod + " sent an answer that cannot be read, so its clients are missing.");
+            }
         }
     }
 

@@ -7,7 +7,14 @@ import io.arkeeper.cli.operation.top.TopReport.EndedSession;
 import io.arkeeper.cli.operation.top.TopReport.Holder;
 import io.arkeeper.cli.operation.top.TopReport.PathLoad;
 import io.arkeeper.core.data.Subtrees;
-import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.ActivityApi;
+import io.arkeeper.core.report.ActivityApi.Busiest;
+import io.arkeeper.core.report.ActivityApi.Caller;
+import io.arkeeper.core.report.ActivityApi.Counts;
+import io.arkeeper.core.report.ActivityApi.End;
+import io.arkeeper.core.report.ActivityApi.Holders;
+import io.arkeeper.core.report.ActivityApi.Load;
+import io.arkeeper.core.report.ActivityApi.Seen;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,40 +40,33 @@ final class MergedCounts {
     private static final int TOP_PATH_PART = 5;
 
     /** One member's answer, and the seconds over which its requests are spread. */
-    private record Part(String pod, Tree answer, double seconds) {}
+    private record Part(String pod, Counts answer, double seconds) {}
 
     /** What one member has counted for a client or path. */
-    private record Counted(Part part, Tree count) {
-        double rate(String field) {
-            return count.requiredNumber(field) / part.seconds();
+    private record Counted(Part part, Load count) {
+        double rate(ToLongFunction<Load> value) {
+            return value.applyAsLong(count) / part.seconds();
         }
     }
 
-    private final MemberAnswers members;
+    private final MemberAnswers<Counts> members;
     private final Workloads workloads;
     private final Instant since;
-    private final List<Part> parts;
+    private final List<Part> parts = new ArrayList<>();
 
-    MergedCounts(MemberAnswers members, Workloads workloads) {
+    MergedCounts(MemberAnswers<Counts> members, Workloads workloads) {
         this.members = members;
         this.workloads = workloads;
-        this.since = Collections.min(members.answers().values().stream()
-                .map(answer -> time(answer, "since"))
-                .toList());
-        this.parts = members.answers().entrySet().stream()
-                .map(member -> new Part(
-                        member.getKey(),
-                        member.getValue(),
-                        Math.max(
-                                        1,
-                                        Duration.between(from(member.getValue()), time(member.getValue(), "to"))
-                                                .toMillis())
-                                / 1000.0))
-                .toList();
+        this.since = Collections.min(
+                members.answers().values().stream().map(Counts::since).toList());
+        members.answers().forEach((pod, answer) -> {
+            long millis = Duration.between(from(answer), answer.to()).toMillis();
+            parts.add(new Part(pod, answer, Math.max(1, millis) / 1000.0));
+        });
     }
 
-    private Instant from(Tree answer) {
-        return Collections.max(List.of(since, time(answer, "from")));
+    private Instant from(Counts answer) {
+        return Collections.max(List.of(since, answer.from()));
     }
 
     /**
@@ -75,8 +76,8 @@ final class MergedCounts {
     TopReport report(BiFunction<Instant, Instant, Subtrees> sizes) {
         Instant from =
                 Collections.min(parts.stream().map(part -> from(part.answer())).toList());
-        Instant to = Collections.max(
-                parts.stream().map(part -> time(part.answer(), "to")).toList());
+        Instant to =
+                Collections.max(parts.stream().map(part -> part.answer().to()).toList());
         if (!from.isBefore(to)) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
@@ -100,12 +101,12 @@ final class MergedCounts {
                 shorter(),
                 notes,
                 parts.stream()
-                        .mapToDouble(part -> part.answer().requiredNumber("requests") / part.seconds())
+                        .mapToDouble(part -> part.answer().requests() / part.seconds())
                         .sum(),
                 clients(),
                 paths(),
-                holders("watchers"),
-                holders("ephemerals"),
+                holders(held -> held.watchers().orElse(List.of())),
+                holders(Holders::ephemerals),
                 subtrees,
                 ended());
     }
@@ -113,8 +114,8 @@ final class MergedCounts {
     private Map<String, Instant> shorter() {
         Map<String, Instant> shorter = new LinkedHashMap<>();
         parts.stream()
-                .filter(part -> time(part.answer(), "since").isAfter(time(part.answer(), "from")))
-                .forEach(part -> shorter.put(part.pod(), time(part.answer(), "since")));
+                .filter(part -> part.answer().since().isAfter(part.answer().from()))
+                .forEach(part -> shorter.put(part.pod(), part.answer().since()));
         return shorter;
     }
 
@@ -127,20 +128,20 @@ final class MergedCounts {
                             ", ", "Earlier requests are missing, because the counts begin later: ", ".")));
         }
         for (Part part : parts) {
-            long unattributed = part.answer().requiredNumber("unattributed");
+            long unattributed = part.answer().unattributed();
             if (unattributed > 0) {
                 notes.add(
                         "%s was too busy to count %d requests by client and path.".formatted(part.pod(), unattributed));
             }
-            if (!part.answer().has("holders") && !shorter().containsKey(part.pod())) {
+            Optional<Holders> holders = part.answer().holders();
+            if (holders.isEmpty() && !shorter().containsKey(part.pod())) {
                 notes.add(part.pod()
                         + " did not serve at the end of the period, so its watches and ephemeral nodes are missing.");
-            } else if (part.answer().has("holders")
-                    && !part.answer().tree("holders").has("watchers")) {
+            } else if (holders.isPresent() && holders.get().watchers().isEmpty()) {
                 notes.add(part.pod() + " does not count watches by session, because it has another watchManagerName.");
             }
         }
-        if (parts.stream().anyMatch(part -> part.answer().isTrue("moreEnded"))) {
+        if (parts.stream().anyMatch(part -> part.answer().ends().moreEnded())) {
             notes.add("More sessions have ended than are listed.");
         }
         workloads.limit().ifPresent(notes::add);
@@ -148,11 +149,7 @@ final class MergedCounts {
     }
 
     private List<ClientLoad> clients() {
-        return grouped(
-                        "clients",
-                        count -> List.of(
-                                count.requiredText("address"),
-                                count.text("user").orElse("")))
+        return grouped(Counts::clients, Load::caller)
                 .map(this::client)
                 .sorted(Comparator.comparingDouble(
                                 (ClientLoad load) -> load.rates().requests())
@@ -161,23 +158,19 @@ final class MergedCounts {
     }
 
     private ClientLoad client(List<Counted> counts) {
-        Rates rates = rates("clients", counts);
+        Rates rates = rates(Counts::clients, counts);
+        List<Load> loads = counts.stream().map(Counted::count).toList();
         Map<String, Double> paths = new TreeMap<>();
-        counts.forEach(each -> each.count()
-                .text("topPath")
-                .ifPresent(path -> paths.merge(path, each.rate("topPathRequests"), Double::sum)));
+        for (Counted each : counts) {
+            double rate = each.rate(load -> load.topPathRequests().orElse(0L));
+            each.count().topPath().ifPresent(path -> paths.merge(path, rate, Double::sum));
+        }
         return new ClientLoad(
                 client(
-                        counts.getFirst().count(),
-                        Collections.min(counts.stream()
-                                .map(each -> time(each.count(), "first"))
-                                .toList()),
-                        Collections.max(counts.stream()
-                                .map(each -> time(each.count(), "last"))
-                                .toList())),
-                counts.stream()
-                        .mapToInt(each -> each.count().number("sessions", 0))
-                        .sum(),
+                        loads.getFirst().caller().orElseThrow(),
+                        Collections.min(loads.stream().map(Load::first).toList()),
+                        Collections.max(loads.stream().map(Load::last).toList())),
+                loads.stream().mapToInt(Load::sessions).sum(),
                 rates,
                 paths.entrySet().stream()
                         .max(Map.Entry.comparingByValue())
@@ -186,48 +179,55 @@ final class MergedCounts {
     }
 
     private List<PathLoad> paths() {
-        return grouped("paths", count -> count.requiredText("path"))
-                .map(counts -> new PathLoad(counts.getFirst().count().requiredText("path"), rates("paths", counts)))
+        return grouped(Counts::paths, Load::path)
+                .map(counts ->
+                        new PathLoad(counts.getFirst().count().path().orElseThrow(), rates(Counts::paths, counts)))
                 .sorted(Comparator.comparingDouble(
                                 (PathLoad load) -> load.rates().requests())
                         .reversed())
                 .toList();
     }
 
-    private Stream<List<Counted>> grouped(String ranking, Function<Tree, Object> key) {
-        return parts.stream()
-                .flatMap(part -> part.answer().requiredTree(ranking).trees("counts").stream()
-                        .map(count -> new Counted(part, count)))
-                .collect(
-                        Collectors.groupingBy(each -> key.apply(each.count()), LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream();
+    private Stream<List<Counted>> grouped(Function<Counts, Busiest> ranking, Function<Load, Object> key) {
+        Map<Object, List<Counted>> groups = new LinkedHashMap<>();
+        for (Part part : parts) {
+            for (Load count : ranking.apply(part.answer()).counts()) {
+                groups.computeIfAbsent(key.apply(count), _ -> new ArrayList<>()).add(new Counted(part, count));
+            }
+        }
+        return groups.values().stream();
     }
 
-    private Rates rates(String ranking, List<Counted> counts) {
+    private Rates rates(Function<Counts, Busiest> ranking, List<Counted> counts) {
         double elsewhere = 0;
         for (Part part : parts) {
             boolean isListed =
                     counts.stream().anyMatch(each -> each.part().pod().equals(part.pod()));
-            long unlisted = isListed ? 0 : part.answer().tree(ranking).requiredNumber("unlisted");
-            elsewhere += (unlisted + part.answer().requiredNumber("unattributed")) / part.seconds();
+            long unlisted = isListed ? 0 : ranking.apply(part.answer()).unlisted();
+            elsewhere += (unlisted + part.answer().unattributed()) / part.seconds();
         }
         return counts.stream()
-                .map(each ->
-                        new Rates(each.rate("reads"), each.rate("writes"), each.rate("bytes"), each.rate("missed")))
+                .map(each -> new Rates(
+                        each.rate(Load::reads),
+                        each.rate(Load::writes),
+                        each.rate(Load::bytes),
+                        each.rate(Load::missed)))
                 .reduce(new Rates(0, 0, 0, elsewhere), Rates::plus);
     }
 
     /** A session that has just moved can be at two members. */
-    private List<Holder> holders(String kind) {
+    private List<Holder> holders(Function<Holders, List<ActivityApi.Holder>> kind) {
         Set<String> listed = new HashSet<>();
         return parts.stream()
-                .flatMap(part -> part.answer().tree("holders").trees(kind).stream()
+                .flatMap(part -> part.answer().holders().map(kind).orElse(List.of()).stream()
                         .map(holder -> new Holder(
-                                client(holder, time(part.answer(), "to"), time(part.answer(), "to")),
-                                holder.requiredText("session"),
+                                client(
+                                        holder.caller(),
+                                        part.answer().to(),
+                                        part.answer().to()),
+                                holder.session(),
                                 part.pod(),
-                                holder.requiredNumber("count"))))
+                                holder.count())))
                 .sorted(Comparator.comparingLong(Holder::count).reversed())
                 .filter(holder -> listed.add(holder.session()))
                 .toList();
@@ -235,30 +235,25 @@ final class MergedCounts {
 
     /** Each member sees each end. The one that heard of the session last knows its client. */
     private List<EndedSession> ended() {
-        Comparator<Tree> bySeen =
-                Comparator.comparing(end -> end.instant("seen").orElse(Instant.MIN));
+        Comparator<End> bySeen =
+                Comparator.comparing(end -> end.seen().map(Seen::at).orElse(Instant.MIN));
         return parts.stream()
-                .flatMap(part -> part.answer().trees("ended").stream())
-                .collect(Collectors.toMap(
-                        end -> end.requiredText("session"), end -> end, BinaryOperator.maxBy(bySeen), TreeMap::new))
+                .flatMap(part -> part.answer().ends().ended().stream())
+                .collect(Collectors.toMap(End::session, end -> end, BinaryOperator.maxBy(bySeen), TreeMap::new))
                 .values()
                 .stream()
                 .map(end -> new EndedSession(
-                        end.instant("seen").map(seen -> client(end, seen, seen)),
-                        end.requiredText("session"),
-                        time(end, "at"),
-                        end.isTrue("expired"),
-                        end.requiredNumber("ephemerals"),
-                        end.texts("ephemeralPaths")))
+                        end.seen().map(seen -> client(seen.caller(), seen.at(), seen.at())),
+                        end.session(),
+                        end.at(),
+                        end.expired(),
+                        end.ephemerals(),
+                        end.ephemeralPaths()))
                 .sorted(Comparator.comparing(EndedSession::at).reversed())
                 .toList();
     }
 
-    private Client client(Tree caller, Instant first, Instant last) {
-        return workloads.client(caller.requiredText("address"), caller.text("user"), first, last);
-    }
-
-    private static Instant time(Tree tree, String key) {
-        return tree.required(key, Tree::instant);
+    private Client client(Caller caller, Instant first, Instant last) {
+        return workloads.client(caller.address(), caller.user(), first, last);
     }
 }

@@ -5,6 +5,8 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.data.Znodes;
 import io.arkeeper.core.report.ActivityApi;
+import io.arkeeper.core.report.ActivityApi.Buckets;
+import io.arkeeper.core.report.ActivityApi.Counts;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -45,11 +47,11 @@ public final class Top {
     }
 
     private TopReport read(String query) {
-        return new MergedCounts(MemberAnswers.of(ensemble, ActivityApi.PATH + "?" + query, "since"), workloads)
+        return new MergedCounts(MemberAnswers.of(ensemble, ActivityApi.PATH + "?" + query, Counts.class), workloads)
                 .report(znodes::subtrees);
     }
 
     public Series series() {
-        return Series.of(MemberAnswers.of(ensemble, ActivityApi.SERIES_PATH, "buckets"));
+        return Series.of(MemberAnswers.of(ensemble, ActivityApi.SERIES_PATH, Buckets.class));
     }
 }

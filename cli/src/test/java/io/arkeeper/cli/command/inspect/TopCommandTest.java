@@ -31,7 +31,8 @@ final class TopCommandTest {
                "first":"2026-11-23T12:00:00Z","last":"2026-11-23T12:00:20Z","topPath":"/hot","topPathRequests":2000},
               {"address":"192.168.0.1","reads":0,"writes":200,"bytes":4096000,"missed":20,"sessions":1,
                "first":"2026-11-23T12:00:00Z","last":"2026-11-23T12:00:20Z"}]},
-             "paths":{"unlisted":0,"counts":[{"path":"/hot\\n","reads":2000,"writes":0,"bytes":2000,"missed":0}]},
+             "paths":{"unlisted":0,"counts":[{"path":"/hot\\n","reads":2000,"writes":0,"bytes":2000,"missed":0,
+               "first":"2026-11-23T12:00:00Z","last":"2026-11-23T12:00:20Z"}]},
              "holders":{"watchers":[{"address":"10.0.0.1","session":"0x1","count":7}],"ephemerals":[{"address":"10.0.0.1","session":"0x1","count":2}]},
              "ended":[{"session":"0x9","at":"2026-11-23T12:00:05Z","expired":true,"ephemerals":2,"ephemeralPaths":["/lock"]}]}
             """;

@@ -1,7 +1,8 @@
 package io.arkeeper.member.server.requests;
 
 import io.arkeeper.core.auth.DigestIds;
-import io.arkeeper.member.activity.Caller;
+import io.arkeeper.core.report.ActivityApi.Caller;
+import io.arkeeper.member.activity.Event;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.data.Id;
@@ -24,7 +25,7 @@ public final class Callers {
                 }
             }
         }
-        return new Caller(address, user);
+        return new Caller(address, user.map(Event::shortened));
     }
 
     /** Empty if the id names no user. That of an unknown scheme may be a token. */

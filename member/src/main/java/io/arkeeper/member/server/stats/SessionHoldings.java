@@ -1,7 +1,7 @@
 package io.arkeeper.member.server.stats;
 
+import io.arkeeper.core.report.ActivityApi.Holder;
 import io.arkeeper.member.activity.Holdings;
-import io.arkeeper.member.activity.Holdings.Holder;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
 import io.arkeeper.member.server.requests.Callers;
 import io.arkeeper.member.server.watch.CompactWatchManager;
@@ -50,7 +50,10 @@ public final class SessionHoldings {
 
     private static List<Holder> holders(List<ServerCnxn> connections, ToIntFunction<ServerCnxn> count) {
         return connections.stream()
-                .map(each -> new Holder(Callers.of(each.getAuthInfo()), each.getSessionId(), count.applyAsInt(each)))
+                .map(each -> new Holder(
+                        Callers.of(each.getAuthInfo()),
+                        "0x" + Long.toHexString(each.getSessionId()),
+                        count.applyAsInt(each)))
                 .toList();
     }
 

@@ -116,20 +116,20 @@ final class CommandJsonTest {
         Position last = new Position(9, TO);
         ZnodeChange.Author author = new ZnodeChange.Author(1, Optional.of(new RecordedClient("10.0.0.7", empty())), TO);
         ZnodeChange change = new ZnodeChange(
-                "/a", 1, first, 2, Operation.DELETE, empty(), empty(), empty(), empty(), author, empty());
+                "/a", first, 1, Operation.DELETE, empty(), empty(), empty(), empty(), author, 2, empty());
         ListedIncident listed = new ListedIncident(
                 new Incident(new RestorePoint("/a", 1, 2), true, 1, first, last, 1, List.of(author), false),
                 List.of(0),
                 0,
                 empty());
         PathHistory full = new PathHistory(
-                new ZnodeChanges("/a", first, last, List.of(change), 0, Optional.of(List.of(listed)), List.of(), 6, 1),
+                new ZnodeChanges("/a", first, last, Optional.of(List.of(listed)), List.of(change), 0, List.of(), 6, 1),
                 List.of(new PathHistory.Entry(change, Optional.of(POD), Optional.of("undo the change"))),
                 List.of(new PathHistory.IncidentEntry(
                         listed, List.of(Optional.of(POD)), "undo all", Optional.of("undo a part"))),
                 Optional.of("no permission"));
         PathHistory sparse = new PathHistory(
-                new ZnodeChanges("/a", first, last, List.of(change), 0, empty(), List.of(), 6, 1),
+                new ZnodeChanges("/a", first, last, empty(), List.of(change), 0, List.of(), 6, 1),
                 List.of(new PathHistory.Entry(change, empty(), empty())),
                 List.of(),
                 empty());

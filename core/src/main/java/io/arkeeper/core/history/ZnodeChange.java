@@ -1,7 +1,6 @@
 package io.arkeeper.core.history;
 
 import io.arkeeper.core.backup.Position;
-import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Json;
 import io.arkeeper.core.json.JsonObject;
@@ -21,15 +20,15 @@ import java.util.Optional;
  */
 public record ZnodeChange(
         String path,
-        int timeline,
         @Json(flat = true) Position at,
-        @Json(zxid = true) long before,
+        int timeline,
         Operation operation,
         Optional<DeletionCause> cause,
         Optional<String> mode,
         Optional<Integer> bytes,
         Optional<String> acl,
         Author author,
+        @Json(zxid = true) long before,
         @Json(flat = true, ifHas = "undoAt") Optional<Undo> undo)
         implements JsonObject {
 
@@ -71,7 +70,7 @@ public record ZnodeChange(
     }
 
     public ZnodeChange withUndo(Optional<Undo> other) {
-        return new ZnodeChange(path, timeline, at, before, operation, cause, mode, bytes, acl, author, other);
+        return new ZnodeChange(path, at, timeline, operation, cause, mode, bytes, acl, author, before, other);
     }
 
     public Optional<RestorePoint> restorePoint() {
@@ -80,18 +79,7 @@ public record ZnodeChange(
 
     @Override
     public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("path", path)
-                .putAll(at)
-                .put("timeline", timeline)
-                .put("operation", operation)
-                .put("cause", cause)
-                .put("mode", mode)
-                .put("bytes", bytes)
-                .put("acl", acl)
-                .putAll(author.toMap(at))
-                .put("before", Zxid.text(before))
-                .putAll(undo.map(Undo::toMap).orElse(Map.of()))
+        return FieldWriter.of(this, Map.of("author", new FieldWriter().putAll(author.toMap(at))))
                 .toMap();
     }
 }

@@ -20,9 +20,9 @@ public record ZnodeChanges(
         String path,
         Position from,
         Position to,
+        Optional<List<ListedIncident>> incidents,
         List<ZnodeChange> changes,
         long omitted,
-        Optional<List<ListedIncident>> incidents,
         List<Gap> gaps,
         long transactions,
         int timelines)
@@ -35,17 +35,8 @@ public record ZnodeChanges(
 
     @Override
     public Map<String, Object> toMap() {
-        return new FieldWriter()
-                .put("path", path)
-                .put("from", from)
-                .put("to", to)
-                .put("incidents", incidents)
-                .put("changes", changes)
-                .put("complete", isComplete())
-                .put("omitted", omitted)
-                .put("gaps", gaps)
-                .put("transactions", transactions)
-                .put("timelines", timelines)
-                .toMap();
+        FieldWriter completeness =
+                new FieldWriter().put("complete", isComplete()).put("omitted", omitted);
+        return FieldWriter.of(this, Map.of("omitted", completeness)).toMap();
     }
 }

@@ -271,19 +271,19 @@ final class SharedJsonTest {
         List<ZnodeChange> changes = Stream.of(DeletionCause.values())
                 .map(cause -> new ZnodeChange(
                         "/a/b",
-                        2,
                         LAST,
-                        0x200000008L,
+                        2,
                         Operation.DELETE,
                         Optional.of(cause),
                         Optional.of("ttl"),
                         Optional.of(11),
                         Optional.of("world:anyone:r"),
                         client,
+                        0x200000008L,
                         Optional.of(new ZnodeChange.Undo(0x200000007L, 12))))
                 .toList();
         ZnodeChange plain = new ZnodeChange(
-                "/a", 1, FIRST, -1, Operation.CREATE, empty(), empty(), empty(), empty(), leader, empty());
+                "/a", FIRST, 1, Operation.CREATE, empty(), empty(), empty(), empty(), leader, -1, empty());
         Incident other = new Incident(new RestorePoint("/", 1, 2), false, 1, FIRST, FIRST, 0, List.of(leader), false);
         UndoOffer offer = new UndoOffer(
                 Optional.of(LAST),
@@ -305,7 +305,7 @@ final class SharedJsonTest {
                 "program-changes",
                 ZnodeChanges::toMap,
                 json -> Tree.of("the result", json).as(ZnodeChanges.class),
-                new ZnodeChanges("/a", FIRST, LAST, changes, 18, Optional.of(incidents), gaps, 19, 20),
-                new ZnodeChanges("/a", FIRST, LAST, List.of(plain), 0, empty(), List.of(), 0, 1));
+                new ZnodeChanges("/a", FIRST, LAST, Optional.of(incidents), changes, 18, gaps, 19, 20),
+                new ZnodeChanges("/a", FIRST, LAST, empty(), List.of(plain), 0, List.of(), 0, 1));
     }
 }

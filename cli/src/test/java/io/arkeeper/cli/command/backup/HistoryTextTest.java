@@ -36,9 +36,8 @@ final class HistoryTextTest {
             new Gap(Gap.Kind.MISSING, Optional.of(FIRST), Optional.of(LAST), "a file is missing");
     private static final ZnodeChange CHANGE = new ZnodeChange(
             "/a",
-            1,
             LAST,
-            0x100000008L,
+            1,
             Operation.DELETE,
             Optional.of(DeletionCause.SESSION_EXPIRED),
             Optional.of("ttl"),
@@ -46,6 +45,7 @@ final class HistoryTextTest {
             Optional.of("world:anyone:r"),
             new ZnodeChange.Author(
                     -1, Optional.of(new RecordedClient("10.0.0.1", Optional.of("digest:\u001b[2J"))), Instant.EPOCH),
+            0x100000008L,
             Optional.of(new ZnodeChange.Undo(0x100000005L, 2)));
     private static final Client CLIENT = new Client(
             "10.0.0.1",
@@ -81,9 +81,9 @@ final class HistoryTextTest {
                         "/a",
                         FIRST,
                         LAST,
+                        incident.map(List::of),
                         Stream.of(entries).map(PathHistory.Entry::change).toList(),
                         incident.map(ListedIncident::omitted).orElse(0L),
-                        incident.map(List::of),
                         gaps,
                         8,
                         1),
@@ -99,15 +99,15 @@ final class HistoryTextTest {
         return new PathHistory.Entry(
                 new ZnodeChange(
                         path,
-                        1,
                         LAST,
-                        CHANGE.before(),
+                        1,
                         operation,
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         AUTHOR,
+                        CHANGE.before(),
                         Optional.of(new ZnodeChange.Undo(CHANGE.before(), 0))),
                 Optional.empty(),
                 Optional.of("undo " + path));

@@ -153,15 +153,15 @@ public final class ChangeCollector implements Stretch.Reader {
                 add(
                         new ZnodeChange(
                                 path,
-                                timeline,
                                 at,
-                                before,
+                                timeline,
                                 Operation.CREATE,
                                 Optional.empty(),
                                 Optional.of(znode.mode()),
                                 Optional.of(znode.data().length),
                                 Optional.of(AclText.of(znode.acl())),
                                 clients.ofRequest(session, at),
+                                before,
                                 Optional.empty()),
                         Optional.empty());
             }
@@ -173,15 +173,15 @@ public final class ChangeCollector implements Stretch.Reader {
                 add(
                         new ZnodeChange(
                                 path,
-                                timeline,
                                 at,
-                                before,
+                                timeline,
                                 operation,
                                 Optional.empty(),
                                 Optional.empty(),
                                 bytes,
                                 acl,
                                 clients.ofRequest(session, at),
+                                before,
                                 undo(path)),
                         Optional.empty());
             }
@@ -190,15 +190,15 @@ public final class ChangeCollector implements Stretch.Reader {
         private void delete(String path, Optional<DeletionCause> cause, ZnodeChange.Author author) {
             ZnodeChange change = new ZnodeChange(
                     path,
-                    timeline,
                     at,
-                    before,
+                    timeline,
                     Operation.DELETE,
                     cause,
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     author,
+                    before,
                     undo(path));
             Optional<DeletionLog.Entry> entry = Optional.empty();
             if (ephemerals.isOwner(session, path)) { // a lock or a registration ends

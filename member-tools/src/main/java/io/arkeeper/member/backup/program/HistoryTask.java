@@ -74,9 +74,9 @@ final class HistoryTask {
                         scope.root(),
                         range.from(),
                         range.to(),
+                        Optional.of(reader.incidents(collector, limit())),
                         collector.changes(),
                         collector.omitted(),
-                        Optional.of(reader.incidents(collector, limit())),
                         gaps,
                         read.transactions(),
                         all.timelines().size())

@@ -9,12 +9,12 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.MemberDistribution;
-import io.arkeeper.cli.operation.data.Deleted;
 import io.arkeeper.cli.operation.data.SearchResult;
 import io.arkeeper.cli.operation.data.Sizes;
 import io.arkeeper.cli.operation.data.WriteResult;
 import io.arkeeper.cli.operation.data.Znodes;
 import io.arkeeper.core.data.ChildrenPage;
+import io.arkeeper.core.data.Deleted;
 import io.arkeeper.core.data.DeletionPreview;
 import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.data.ZnodeDetails;
@@ -159,11 +159,14 @@ final class ZnodesST {
         refused(() -> znodes.write("/edited", NONE, -1), "the version is -1");
         client.delete("/edited", -1);
         znodes.create("/edited", new byte[] {9});
-        assertThat(znodes.write("/edited", NONE, 0, Optional.of(first.czxid())))
+        assertThat(znodes.write("/edited", NONE, 0, Optional.of(Long.decode(first.czxid()))))
                 .isInstanceOf(WriteResult.Conflict.class);
         assertThat(client.getData("/edited", false, null)).containsExactly(9);
         assertThat(znodes.write(
-                        "/edited", NONE, 0, Optional.of(znodes.znode("/edited").czxid())))
+                        "/edited",
+                        NONE,
+                        0,
+                        Optional.of(Long.decode(znodes.znode("/edited").czxid()))))
                 .isInstanceOf(WriteResult.Written.class);
     }
 

@@ -135,7 +135,7 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
 
     private JsonObject write(Znodes znodes, String path, Tree body) {
         int version = body.required("version", Tree::integer);
-        String czxid = body.requiredText("czxid");
+        long czxid = body.required("czxid", Tree::zxid);
         WriteResult result = znodes.write(path, data(body), version, Optional.of(czxid));
         return result instanceof WriteResult.Written ? told("wrote", path, result) : result;
     }

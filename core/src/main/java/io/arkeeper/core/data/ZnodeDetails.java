@@ -31,4 +31,10 @@ public record ZnodeDetails(
     public byte[] content() {
         return Base64.getDecoder().decode(data);
     }
+
+    public ZnodeDetails withContent(byte[] content) {
+        String all = Base64.getEncoder().encodeToString(content);
+        return new ZnodeDetails(
+                path, all, bytes, version, created, modified, czxid, mzxid, children, ephemeralOwner, acl);
+    }
 }

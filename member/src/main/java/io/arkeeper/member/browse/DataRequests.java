@@ -1,7 +1,10 @@
 package io.arkeeper.member.browse;
 
+import io.arkeeper.core.data.DataAnswer;
+import io.arkeeper.core.data.DataRequest;
+import io.arkeeper.core.data.DataRequest.Applied;
+import io.arkeeper.core.data.DataRequest.Change;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.member.browse.Refusal.Kind;
@@ -17,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * Answers requests for znodes, but only from a current tree. That is the leader's, or that of a serving member which
- * has applied the request's {@code zxid}. Each method throws a {@link Refusal} otherwise.
+ * has applied the request's {@code zxid}. It throws a {@link Refusal} otherwise.
  */
 public final class DataRequests {
 
@@ -43,79 +46,71 @@ public final class DataRequests {
         JsonObject on(StoredTree tree) throws InterruptedException;
     }
 
-    public Map<String, Object> state(Tree request) throws InterruptedException {
-        return read(request, _ -> new FieldWriter().put("requestBytes", changes.requestBytes()));
+    /** @param type of the {@link DataRequest} that the route takes */
+    public Map<String, Object> answer(Class<?> type, Tree request) throws InterruptedException {
+        return switch (DataRequest.read(type, request)) {
+            case DataRequest.State() -> read(request, _ -> new DataAnswer.Limits(changes.requestBytes()));
+            case DataRequest.Znode(String path, int offset) ->
+                read(request, tree -> new ZnodeReads(tree).znode(path, offset));
+            case DataRequest.Owners asked -> read(request, tree -> new ZnodeReads(tree).owners(asked.paths()));
+            case DataRequest.Children(String path, String after, String filter) -> {
+                Work page = tree -> new ZnodeReads(tree).children(path, after, filter);
+                yield read(request, filter.isEmpty() ? page : inTurn(walking, page));
+            }
+            case DataRequest.Search asked -> {
+                int most = Math.clamp(asked.most().orElse(Long.MAX_VALUE), 1, MOST_MATCHES);
+                Work page = tree -> new WalkPage(tree, asked.walk()).search(asked.text(), asked.inData(), most);
+                yield read(request, inTurn(walking, page));
+            }
+            case DataRequest.Sizes asked ->
+                read(request, inTurn(walking, tree -> new WalkPage(tree, asked.walk()).sizes()));
+            case DataRequest.Subtrees asked -> {
+                served(); // Any serving member answers, because the answer has the times of its samples.
+                yield sampler.between(asked.from(), asked.to());
+            }
+            case DataRequest.Deletion(String path) -> {
+                Work preview = tree -> changes.deletion(tree, path).preview();
+                yield read(request, inTurn(deleting, preview));
+            }
+            case DataRequest.Write asked -> write(asked).toMap();
+            case DataRequest.Create(Change change) ->
+                changes.create(leaders(), change.user(), change.path(), data(change))
+                        .toMap();
+            case DataRequest.Delete(Change change, String fingerprint) -> {
+                Work work = tree -> changes.delete(tree, change.user(), change.path(), fingerprint);
+                yield withoutPath(inTurn(deleting, work).on(leaders()));
+            }
+        };
     }
 
-    public Map<String, Object> znode(Tree request) throws InterruptedException {
-        return read(request, tree -> new ZnodeReads(tree)
-                .znode(path(request), request.integer("offset").orElse(0)));
-    }
-
-    public Map<String, Object> owners(Tree request) throws InterruptedException {
-        return read(request, tree -> new ZnodeReads(tree).owners(request.texts("paths")));
-    }
-
-    public Map<String, Object> children(Tree request) throws InterruptedException {
-        String filter = request.text("filter").orElse("");
-        Work page = tree -> new ZnodeReads(tree)
-                .children(path(request), request.text("after").orElse(""), filter);
-        return read(request, filter.isEmpty() ? page : inTurn(walking, page));
-    }
-
-    public Map<String, Object> search(Tree request) throws InterruptedException {
-        int most = Math.clamp(request.number("most").orElse(Long.MAX_VALUE), 1, MOST_MATCHES);
-        return read(request, inTurn(walking, tree -> page(tree, request)
-                .search(request.requiredText("text"), request.isTrue("inData"), most)));
-    }
-
-    public Map<String, Object> sizes(Tree request) throws InterruptedException {
-        return read(request, inTurn(walking, tree -> page(tree, request).sizes()));
-    }
-
-    /** Any serving member answers, because the answer has the times of its samples. */
-    public Map<String, Object> subtrees(Tree request) {
-        served();
-        return sampler.between(request.required("from", Tree::instant), request.required("to", Tree::instant));
-    }
-
-    public Map<String, Object> deletion(Tree request) throws InterruptedException {
-        return read(request, inTurn(deleting, tree -> changes.deletion(tree, path(request))
-                .preview()));
-    }
-
-    public Map<String, Object> write(Tree request) throws InterruptedException {
-        Optional<Long> czxid = request.zxid("czxid");
-        long created = ZnodePaths.existing(leaders(), path(request)).stat().getCzxid();
-        if (czxid.isPresent() && czxid.get() != created) {
+    private DataAnswer write(DataRequest.Write asked) throws InterruptedException {
+        Change change = asked.change();
+        long created = ZnodePaths.existing(leaders(), change.path()).stat().getCzxid();
+        if (asked.czxid().isPresent() && asked.czxid().get() != created) {
             return ZnodeChanges.CONFLICT;
         }
-        return changes.write(user(request), path(request), data(request), request.required("version", Tree::integer));
-    }
-
-    public Map<String, Object> create(Tree request) throws InterruptedException {
-        return changes.create(leaders(), user(request), path(request), data(request));
-    }
-
-    public Map<String, Object> delete(Tree request) throws InterruptedException {
-        Work work = tree -> changes.delete(tree, user(request), path(request), request.requiredText("fingerprint"));
-        return inTurn(deleting, work).on(leaders()).toMap();
+        return changes.write(change.user(), change.path(), data(change), asked.version());
     }
 
     private Map<String, Object> read(Tree request, Work work) throws InterruptedException {
-        Optional<Long> zxid = request.zxid("zxid");
+        Optional<Long> zxid = request.as(Applied.class).zxid();
         StoredTree tree = zxid.isPresent() ? caughtUp(zxid.get()) : leaders();
         Map<String, Object> answer;
         try {
-            answer = work.on(tree).toMap();
+            answer = withoutPath(work.on(tree));
         } catch (Refusal e) {
             throw tree.isServed() ? e : notServing();
         }
         if (!tree.isServed()) {
             throw notServing();
         }
+        answer.putAll(new Applied(Optional.of(tree.zxid())).toMap());
+        return answer;
+    }
+
+    private static Map<String, Object> withoutPath(JsonObject result) {
+        Map<String, Object> answer = result.toMap();
         answer.remove("path"); // the request has it
-        answer.put("zxid", Zxid.text(tree.zxid()));
         return answer;
     }
 
@@ -160,26 +155,14 @@ public final class DataRequests {
         return new Refusal(Kind.NOT_NOW, "does not serve clients");
     }
 
-    private static WalkPage page(StoredTree tree, Tree request) {
-        return new WalkPage(tree, path(request), request.text("after"));
-    }
-
-    private static String path(Tree request) {
-        return request.requiredText("path");
-    }
-
-    private static String user(Tree request) {
-        return request.requiredText("user");
-    }
-
-    /** In pieces, because the JSON parser limits the length of a text. */
-    private static byte[] data(Tree request) {
-        if (!request.has("data")) {
+    private static byte[] data(Change change) {
+        if (change.data().isEmpty()) {
             throw new Refusal(Kind.BAD_INPUT, "data is missing, expected a list of pieces in Base64");
         }
         ByteArrayOutputStream data = new ByteArrayOutputStream();
         try {
-            request.texts("data")
+            change.data()
+                    .get()
                     .forEach(piece -> data.writeBytes(Base64.getDecoder().decode(piece)));
         } catch (IllegalArgumentException e) {
             throw new Refusal(Kind.BAD_INPUT, "data is not in Base64 (%s)", e.getMessage());

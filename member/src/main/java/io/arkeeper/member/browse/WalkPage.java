@@ -2,9 +2,12 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.data.DataAnswer.Progress;
+import io.arkeeper.core.data.DataAnswer.SearchPage;
+import io.arkeeper.core.data.DataAnswer.SizesPage;
+import io.arkeeper.core.data.DataRequest.Walk;
 import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.data.ZnodeSize;
-import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
 import java.time.Duration;
@@ -28,47 +31,46 @@ final class WalkPage {
     private final Pace pace = new Pace();
     private long answerBytes;
 
-    WalkPage(StoredTree tree, String path, Optional<String> after) {
-        root = ZnodePaths.existing(tree, path).path();
-        Optional<byte[]> position = after.map(ZnodePaths::checked);
+    WalkPage(StoredTree tree, Walk asked) {
+        root = ZnodePaths.existing(tree, asked.path()).path();
+        Optional<byte[]> position = asked.after().map(ZnodePaths::checked);
         if (position.filter(last -> !ZnodePaths.isIn(last, root)).isPresent()) {
-            throw new Refusal(Refusal.Kind.BAD_INPUT, "%s is not below %s", after.orElseThrow(), path);
+            throw new Refusal(
+                    Refusal.Kind.BAD_INPUT, "%s is not below %s", asked.after().orElseThrow(), asked.path());
         }
         walk = new TreeWalk(tree, root, position);
     }
 
     /** A text with a slash is looked for in the whole path, any other in the name. */
-    FieldWriter search(String text, boolean inData, int most) {
+    SearchPage search(String text, boolean inData, int most) {
         if (text.isEmpty()) {
             throw new Refusal(Refusal.Kind.BAD_INPUT, "the text to find is empty");
         }
         PlainText wanted = new PlainText(text);
         boolean inPath = text.contains("/");
         List<ZnodeSize> matches = new ArrayList<>();
-        return visit(znode -> {
-                    if (wanted.isIn(znode.path(), inPath ? 0 : ZnodePaths.nameStart(znode.path()))
-                            || (inData && wanted.isIn(znode.data(), 0))) {
-                        matches.add(sized(znode));
-                    }
-                    pace.step(znode.path().length + (inData ? znode.data().length : 0));
-                    return matches.size() < most;
-                })
-                .put("matches", matches);
+        Progress progress = visit(znode -> {
+            if (wanted.isIn(znode.path(), inPath ? 0 : ZnodePaths.nameStart(znode.path()))
+                    || (inData && wanted.isIn(znode.data(), 0))) {
+                matches.add(sized(znode));
+            }
+            pace.step(znode.path().length + (inData ? znode.data().length : 0));
+            return matches.size() < most;
+        });
+        return new SearchPage(progress, matches);
     }
 
     /** Has the largest children, and always the first and the last, which other pages may have a part of. */
-    FieldWriter sizes() {
+    SizesPage sizes() {
         ChildSums sums = new ChildSums();
         Largest<ZnodeSize> znodes = new Largest<>(LARGEST_ZNODES);
-        return visit(znode -> {
-                    sums.add(znode);
-                    znodes.offer(znode.data().length, () -> sized(znode));
-                    pace.step(0);
-                    return true;
-                })
-                .put("bytes", sums.allBytes)
-                .put("children", sums.children())
-                .put("largestZnodes", znodes.values());
+        Progress progress = visit(znode -> {
+            sums.add(znode);
+            znodes.offer(znode.data().length, () -> sized(znode));
+            pace.step(0);
+            return true;
+        });
+        return new SizesPage(progress, sums.allBytes, sums.children(), znodes.values());
     }
 
     private ZnodeSize sized(Znode znode) {
@@ -81,7 +83,7 @@ final class WalkPage {
     }
 
     /** @param visitor returns whether it takes more */
-    private FieldWriter visit(Predicate<Znode> visitor) {
+    private Progress visit(Predicate<Znode> visitor) {
         int visited = 0;
         for (Optional<Znode> znode = walk.next(); znode.isPresent(); znode = walk.next()) {
             visited++;
@@ -89,12 +91,10 @@ final class WalkPage {
                     || visited == MOST_ZNODES
                     || answerBytes > ANSWER_BYTES
                     || pace.hasLasted(LONGEST)) {
-                return new FieldWriter()
-                        .put("visited", visited)
-                        .put("next", znode.get().pathText());
+                return new Progress(visited, Optional.of(znode.get().pathText()));
             }
         }
-        return new FieldWriter().put("visited", visited);
+        return new Progress(visited, Optional.empty());
     }
 
     private final class ChildSums {

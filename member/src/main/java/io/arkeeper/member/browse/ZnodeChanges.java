@@ -2,7 +2,8 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.data.DataAnswer;
+import io.arkeeper.core.data.Deleted;
 import io.arkeeper.member.browse.Refusal.Kind;
 import io.arkeeper.member.server.StoredTree;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
@@ -29,7 +29,7 @@ import org.apache.zookeeper.data.ACL;
  */
 public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String> log) {
 
-    static final Map<String, Object> CONFLICT = Map.of("conflict", true);
+    static final DataAnswer CONFLICT = new DataAnswer.Conflict(true);
 
     private static final Duration LONGEST_DELETION = Duration.ofSeconds(15); // the HTTP server allows 30 s
     private static final int REQUEST_BYTES = 20; // header, lengths of path and data, version or flags
@@ -43,13 +43,13 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
         ZooKeeper open(String user) throws IOException, InterruptedException;
     }
 
-    Map<String, Object> write(String user, String path, byte[] data, int version) throws InterruptedException {
+    DataAnswer write(String user, String path, byte[] data, int version) throws InterruptedException {
         requireFit(path, data, changeable(path).length);
         if (version == -1) { // with which ZooKeeper would overwrite any version
             throw new Refusal(Kind.BAD_INPUT, "the version is -1, expected the one that the change is based on");
         }
         try (ZooKeeper session = open(user)) {
-            return Map.of("version", session.setData(path, data, version).getVersion());
+            return new DataAnswer.Written(session.setData(path, data, version).getVersion());
         } catch (KeeperException.BadVersionException e) {
             return CONFLICT;
         } catch (KeeperException e) {
@@ -58,7 +58,7 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
     }
 
     /** The znode gets its parent's ACL, so that it is as protected as its place. */
-    Map<String, Object> create(StoredTree tree, String user, String path, byte[] data) throws InterruptedException {
+    DataAnswer create(StoredTree tree, String user, String path, byte[] data) throws InterruptedException {
         byte[] bytes = changeable(path);
         byte[] parent = ZnodePaths.parent(bytes);
         Refusal noParent = new Refusal(Kind.NO_ZNODE, "%s does not exist; create it first", new String(parent, UTF_8));
@@ -70,7 +70,7 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
         requireFit(path, data, bytes.length + Integer.BYTES + aclBytes);
         try (ZooKeeper session = open(user)) {
             session.create(path, data, acl, CreateMode.PERSISTENT);
-            return Map.of("version", 0);
+            return new DataAnswer.Written(0);
         } catch (KeeperException e) {
             throw switch (e.code()) {
                 case NONODE -> noParent;
@@ -89,7 +89,7 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
         return new Deletion(tree, path, requestBytes);
     }
 
-    FieldWriter delete(StoredTree tree, String user, String path, String fingerprint) throws InterruptedException {
+    Deleted delete(StoredTree tree, String user, String path, String fingerprint) throws InterruptedException {
         long start = System.nanoTime();
         try (ZooKeeper session = open(user)) { // before the comparison, so that little time follows that
             Deletion deletion = deletion(tree, path);
@@ -105,7 +105,7 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
                 left -= send(session, user, deletion, left);
             }
             log.accept("for %s: deleted %s with %s znodes".formatted(user, path, deletion.size()));
-            return new FieldWriter().put("znodes", deletion.size()).put("atomic", transactions == 1);
+            return new Deleted(path, deletion.size(), transactions == 1);
         }
     }
 

@@ -4,9 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.auth.DigestIds;
 import io.arkeeper.core.data.ChildrenPage;
+import io.arkeeper.core.data.DataAnswer.Owner;
+import io.arkeeper.core.data.DataAnswer.Owners;
 import io.arkeeper.core.data.ZnodeDetails;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
 import java.time.Instant;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.data.ACL;
@@ -60,16 +60,12 @@ record ZnodeReads(StoredTree tree) {
     }
 
     /** Of those that exist. */
-    FieldWriter owners(List<String> paths) {
-        return new FieldWriter()
-                .put(
-                        "znodes",
-                        paths.stream()
-                                .flatMap(path -> tree
-                                        .owner(ZnodePaths.checked(path))
-                                        .map(owner -> Map.of("path", path, "owner", owner))
-                                        .stream())
-                                .toList());
+    Owners owners(List<String> paths) {
+        List<Owner> owners = new ArrayList<>();
+        for (String path : paths) {
+            tree.owner(ZnodePaths.checked(path)).ifPresent(owner -> owners.add(new Owner(path, owner)));
+        }
+        return new Owners(owners);
     }
 
     /** With a filter it reads all names, to count those that match. */

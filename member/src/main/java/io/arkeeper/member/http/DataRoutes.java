@@ -1,6 +1,8 @@
 package io.arkeeper.member.http;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.data.DataAnswer;
+import io.arkeeper.core.data.DataRequest;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
@@ -21,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The znodes on {@code controlPort}: each path below {@code /data} takes a POST of JSON, see {@link DataRequests}. A
+ * The znodes on {@code controlPort}: each path below {@code /data} takes a POST of JSON, see {@link DataRequest}. A
  * missing znode is 410, because members of the earlier release answer 404 to all of them.
  */
 final class DataRoutes implements AutoCloseable {
@@ -32,10 +34,6 @@ final class DataRoutes implements AutoCloseable {
     private final int requestBytes;
     private final SubtreeSampler sampler;
     private final DataRequests requests;
-
-    private interface Request {
-        Map<String, Object> answer(Tree request) throws InterruptedException;
-    }
 
     DataRoutes(MemberParts member) {
         this.member = member;
@@ -49,27 +47,17 @@ final class DataRoutes implements AutoCloseable {
 
     void addTo(Routes control) {
         int longest = Math.clamp(2L * requestBytes + OTHER_FIELDS, 0, Integer.MAX_VALUE - 1); // Base64, or two paths
-        Map.<String, Request>ofEntries(
-                        Map.entry("/data/state", requests::state),
-                        Map.entry("/data/znode", requests::znode),
-                        Map.entry("/data/owners", requests::owners),
-                        Map.entry("/data/children", requests::children),
-                        Map.entry("/data/search", requests::search),
-                        Map.entry("/data/sizes", requests::sizes),
-                        Map.entry("/data/subtrees", requests::subtrees),
-                        Map.entry("/data/deletion", requests::deletion),
-                        Map.entry("/data/write", requests::write),
-                        Map.entry("/data/create", requests::create),
-                        Map.entry("/data/delete", requests::delete))
-                .forEach((path, request) ->
-                        control.onJson(path, body -> answer(request, body)).longestBody(path, longest));
+        for (Class<?> type : DataRequest.class.getPermittedSubclasses()) {
+            String route = DataRequest.route(type);
+            control.onJson(route, body -> answer(type, body)).longestBody(route, longest);
+        }
     }
 
-    private HttpAnswer answer(Request request, String body) throws IOException {
+    private HttpAnswer answer(Class<?> type, String body) throws IOException {
         try {
             return HttpAnswer.json(JSON.std.asString(new FieldWriter()
-                    .putAll(request.answer(parsed(body)))
-                    .put("ensemble", member.status().ensemble().map(Object::toString))
+                    .putAll(requests.answer(type, parsed(body)))
+                    .putAll(new DataAnswer.Origin(member.status().ensemble().map(Object::toString)))
                     .toMap()));
         } catch (UnusableContent e) {
             return HttpAnswer.text(400, e.getMessage());

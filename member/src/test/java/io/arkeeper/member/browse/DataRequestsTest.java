@@ -3,6 +3,7 @@ package io.arkeeper.member.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.arkeeper.core.data.DataRequest;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.member.server.TreeInMemory;
 import io.arkeeper.testing.GoldenJson;
@@ -35,11 +36,12 @@ final class DataRequestsTest {
         Tree request = Tree.strict(Map.of("path", "/a", "zxid", "0x2"));
         tree.create("/a", 0);
 
-        assertThatThrownBy(() -> member(false).sizes(Tree.strict(Map.of("path", "/a"))))
+        assertThatThrownBy(() -> member(false).answer(DataRequest.Sizes.class, Tree.strict(Map.of("path", "/a"))))
                 .hasMessage("does not lead");
-        assertThatThrownBy(() -> member(false).sizes(request)).hasMessage("is at zxid 0x1, behind 0x2");
+        assertThatThrownBy(() -> member(false).answer(DataRequest.Sizes.class, request))
+                .hasMessage("is at zxid 0x1, behind 0x2");
         tree.create("/a/b", 0);
-        assertThat(member(false).sizes(request)).containsEntry("visited", 2);
+        assertThat(member(false).answer(DataRequest.Sizes.class, request)).containsEntry("visited", 2);
     }
 
     @Test
@@ -48,7 +50,7 @@ final class DataRequestsTest {
         tree.serves(false);
 
         for (String path : List.of("/a", "/missing")) {
-            assertThatThrownBy(() -> member(true).children(Tree.strict(Map.of("path", path))))
+            assertThatThrownBy(() -> member(true).answer(DataRequest.Children.class, Tree.strict(Map.of("path", path))))
                     .hasMessage("does not serve clients");
         }
     }
@@ -57,7 +59,7 @@ final class DataRequestsTest {
     void aSubtreeThatIsTooLargeIsNotDeleted() throws Exception {
         tree.createChildren("/a/", 200_000, 0);
 
-        assertThatThrownBy(() -> member(true).deletion(Tree.strict(Map.of("path", "/a"))))
+        assertThatThrownBy(() -> member(true).answer(DataRequest.Deletion.class, Tree.strict(Map.of("path", "/a"))))
                 .hasMessageStartingWith("/a has more than 200000 znodes");
     }
 
@@ -70,19 +72,23 @@ final class DataRequestsTest {
 
         GoldenJson.assertWritten(
                 "member-znode",
-                GoldenJson.sorted(leader.znode(sparse), "acl"),
-                GoldenJson.sorted(leader.znode(full), "acl"));
+                GoldenJson.sorted(leader.answer(DataRequest.Znode.class, sparse), "acl"),
+                GoldenJson.sorted(leader.answer(DataRequest.Znode.class, full), "acl"));
         GoldenJson.assertWritten(
-                "member-children", GoldenJson.sorted(leader.children(full), "children"), leader.children(sparse));
+                "member-children",
+                GoldenJson.sorted(leader.answer(DataRequest.Children.class, full), "children"),
+                leader.answer(DataRequest.Children.class, sparse));
         GoldenJson.assertWritten(
-                "member-search", GoldenJson.sorted(leader.search(full), "matches"), leader.search(sparse));
+                "member-search",
+                GoldenJson.sorted(leader.answer(DataRequest.Search.class, full), "matches"),
+                leader.answer(DataRequest.Search.class, sparse));
         GoldenJson.assertWritten(
                 "member-sizes",
-                GoldenJson.sorted(leader.sizes(full), "largestZnodes"),
-                GoldenJson.sorted(leader.sizes(sparse), "largestZnodes"));
+                GoldenJson.sorted(leader.answer(DataRequest.Sizes.class, full), "largestZnodes"),
+                GoldenJson.sorted(leader.answer(DataRequest.Sizes.class, sparse), "largestZnodes"));
         GoldenJson.assertWritten(
                 "member-deletion",
-                GoldenJson.sorted(leader.deletion(full), ""),
-                GoldenJson.sorted(leader.deletion(sparse), ""));
+                GoldenJson.sorted(leader.answer(DataRequest.Deletion.class, full), ""),
+                GoldenJson.sorted(leader.answer(DataRequest.Deletion.class, sparse), ""));
     }
 }

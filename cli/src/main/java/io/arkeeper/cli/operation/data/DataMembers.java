@@ -11,6 +11,7 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.Printable;
+import io.arkeeper.core.data.DataRequest;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
@@ -53,8 +54,8 @@ final class DataMembers {
     record Reply(String pod, Tree fields) {}
 
     /** Reads what the leader has, which is every acknowledged change. */
-    Reply read(String route, Map<String, Object> request) {
-        return ask(route, request, DataMembers::leader, false);
+    Reply read(DataRequest request) {
+        return ask(request, DataMembers::leader, Optional.empty());
     }
 
     /**
@@ -62,27 +63,26 @@ final class DataMembers {
      *
      * @param preferred the member that answered before
      */
-    Reply readAnywhere(String route, Map<String, Object> request, Optional<String> preferred) {
+    Reply readAnywhere(DataRequest request, Optional<String> preferred) {
         return ask(
-                route,
                 request,
                 state -> serving(state).stream()
                         .sorted(Comparator.comparing((String pod) -> !preferred.equals(Optional.of(pod)))
                                 .thenComparing(leader(state)::contains))
                         .toList(),
-                false);
+                Optional.empty());
     }
 
-    Reply change(String route, Map<String, Object> request) {
-        return ask(route, request, DataMembers::leader, true);
+    Reply change(DataRequest request, String path) {
+        return ask(request, DataMembers::leader, Optional.of(path));
     }
 
     /** The answers of all serving members that give one; at least one. */
-    List<Tree> readAll(String route, Map<String, Object> request) {
+    List<Tree> readAll(DataRequest request) {
         EnsembleState state = state();
         String body = json(request);
         Map<String, CompletableFuture<HttpGet.Answer>> asked = new TreeMap<>();
-        serving(state).forEach(pod -> asked.put(pod, send(state, pod, route, body)));
+        serving(state).forEach(pod -> asked.put(pod, send(state, pod, request, body)));
         long deadline = System.nanoTime() + Ensemble.SHORT.toNanos();
         List<Tree> answers = new ArrayList<>();
         Map<String, HttpGet.Answer> failed = new TreeMap<>();
@@ -103,15 +103,15 @@ final class DataMembers {
         return answers;
     }
 
-    private Reply ask(
-            String route, Map<String, Object> request, Function<EnsembleState, List<String>> pods, boolean changes) {
+    private Reply ask(DataRequest request, Function<EnsembleState, List<String>> pods, Optional<String> changedPath) {
+        boolean changes = changedPath.isPresent();
         String body = json(request);
         long start = System.nanoTime();
         for (int round = 0; ; round++) {
             EnsembleState state = state();
             Map<String, HttpGet.Answer> failed = new TreeMap<>();
             for (String pod : pods.apply(state)) {
-                HttpGet.Answer answer = await(send(state, pod, route, body), changes ? CHANGE_TIMEOUT : READ_TIMEOUT);
+                HttpGet.Answer answer = await(send(state, pod, request, body), changes ? CHANGE_TIMEOUT : READ_TIMEOUT);
                 int status = answer.status();
                 if (status == OK) {
                     return new Reply(pod, fields(pod, answer));
@@ -121,7 +121,7 @@ final class DataMembers {
                 }
                 known = Optional.empty();
                 if (changes && status != NOT_NOW && status != EARLIER_RELEASE) {
-                    throw unfinished(pod, answer, request);
+                    throw unfinished(pod, answer, changedPath.get());
                 }
                 failed.put(pod, answer);
             }
@@ -135,14 +135,14 @@ final class DataMembers {
         }
     }
 
-    private static CommandFailure unfinished(String pod, HttpGet.Answer answer, Map<String, Object> request) {
+    private static CommandFailure unfinished(String pod, HttpGet.Answer answer, String path) {
         return new CommandFailure(
                 ExitCode.MEMBER_FAILED,
                 plain(
                         answer.status() == UNFINISHED
                                 ? answer.body()
                                 : "%s did not confirm the change (%s); read %s to see whether it was changed"
-                                        .formatted(pod, answer.body().strip(), request.get("path"))));
+                                        .formatted(pod, answer.body().strip(), path)));
     }
 
     private CommandFailure noAnswer(EnsembleState state, Map<String, HttpGet.Answer> failed) {
@@ -188,8 +188,9 @@ final class DataMembers {
     }
 
     /** In a thread of its own, because a socket's read ignores interrupts. */
-    private CompletableFuture<HttpGet.Answer> send(EnsembleState state, String pod, String route, String body) {
-        return ParallelRequests.ask(() -> ensemble.postControl(pod, state.controlPort(pod), "/data/" + route, body));
+    private CompletableFuture<HttpGet.Answer> send(EnsembleState state, String pod, DataRequest request, String body) {
+        String route = DataRequest.route(request.getClass());
+        return ParallelRequests.ask(() -> ensemble.postControl(pod, state.controlPort(pod), route, body));
     }
 
     private static HttpGet.Answer await(CompletableFuture<HttpGet.Answer> pending, Duration timeout) {
@@ -223,8 +224,8 @@ final class DataMembers {
         return new CancellationException("interrupted");
     }
 
-    private static String json(Map<String, Object> request) {
-        String json = JsonText.of(request);
+    private static String json(DataRequest request) {
+        String json = JsonText.of(request.toMap());
         if (!UTF_8.newEncoder().canEncode(json)) { // it would arrive as '?', which is another znode's name
             throw new CommandFailure(ExitCode.BAD_INPUT, "the path or text has half of a Unicode character");
         }

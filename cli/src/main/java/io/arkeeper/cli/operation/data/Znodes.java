@@ -3,13 +3,18 @@ package io.arkeeper.cli.operation.data;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.operation.data.DataMembers.Reply;
 import io.arkeeper.core.data.ChildrenPage;
+import io.arkeeper.core.data.DataAnswer;
+import io.arkeeper.core.data.DataRequest;
+import io.arkeeper.core.data.DataRequest.Change;
+import io.arkeeper.core.data.Deleted;
 import io.arkeeper.core.data.DeletionPreview;
 import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.data.Subtrees;
 import io.arkeeper.core.data.ZnodeDetails;
 import io.arkeeper.core.data.ZnodeSize;
-import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -57,26 +62,20 @@ public final class Znodes {
 
     /** @param filter a text that the names contain; empty for all */
     public ChildrenPage children(String path, Optional<String> after, String filter) {
-        return members.read("children", Map.of("path", path, "after", after.orElse(""), "filter", filter))
-                .fields()
-                .as(ChildrenPage.class, Map.of("path", path));
+        return about(path, members.read(new DataRequest.Children(path, after.orElse(""), filter)), ChildrenPage.class);
     }
 
     /** Data of more than 3 MiB comes in pieces, which must all be of one version. */
     public ZnodeDetails znode(String path) {
         for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
-            Tree first = piece(path, 0);
+            ZnodeDetails first = piece(path, 0);
             ByteArrayOutputStream data = new ByteArrayOutputStream();
-            for (Tree piece = first;
-                    piece.text("mzxid").equals(first.text("mzxid"));
-                    piece = piece(path, data.size())) {
-                byte[] bytes = Base64.getDecoder().decode(piece.requiredText("data"));
-                data.writeBytes(bytes);
-                if (data.size() == first.requiredNumber("bytes")) {
-                    String whole = Base64.getEncoder().encodeToString(data.toByteArray());
-                    return first.as(ZnodeDetails.class, Map.of("path", path, "data", whole));
+            for (ZnodeDetails piece = first; piece.mzxid().equals(first.mzxid()); piece = piece(path, data.size())) {
+                data.writeBytes(piece.content());
+                if (data.size() == first.bytes()) {
+                    return first.withContent(data.toByteArray());
                 }
-                if (bytes.length == 0) {
+                if (piece.data().isEmpty()) {
                     break;
                 }
             }
@@ -87,8 +86,8 @@ public final class Znodes {
                         "%s changes faster than it can be read in pieces; use get in 'arkeeper zk'".formatted(path)));
     }
 
-    private Tree piece(String path, int offset) {
-        return members.read("znode", Map.of("path", path, "offset", offset)).fields();
+    private ZnodeDetails piece(String path, int offset) {
+        return about(path, members.read(new DataRequest.Znode(path, offset)), ZnodeDetails.class);
     }
 
     /**
@@ -99,12 +98,12 @@ public final class Znodes {
      */
     public SearchResult search(String path, String text, boolean inData, Consumer<Long> visited) {
         long start = System.nanoTime();
-        PagedWalk walk = new PagedWalk(members, "search", path, visited);
+        PagedWalk walk = new PagedWalk(members, path, visited);
         List<ZnodeSize> matches = new ArrayList<>();
         do {
-            walk.next(Map.of("text", text, "inData", inData, "most", MOST_MATCHES + 1 - matches.size()))
-                    .trees("matches")
-                    .forEach(match -> matches.add(match.as(ZnodeSize.class)));
+            Optional<Long> most = Optional.of(MOST_MATCHES + 1L - matches.size());
+            Tree page = walk.next(position -> new DataRequest.Search(text, inData, most, position));
+            matches.addAll(page.as(DataAnswer.SearchPage.class).matches());
         } while (walk.hasNext()
                 && matches.size() <= MOST_MATCHES
                 && System.nanoTime() - start < longestSearch.toNanos());
@@ -116,17 +115,15 @@ public final class Znodes {
 
     /** @param visited is told the number of znodes so far */
     public Sizes sizes(String path, Consumer<Long> visited) {
-        PagedWalk walk = new PagedWalk(members, "sizes", path, visited);
+        PagedWalk walk = new PagedWalk(members, path, visited);
         Map<String, Subtree> children = new HashMap<>();
         List<ZnodeSize> znodes = new ArrayList<>();
         long bytes = 0;
         while (walk.hasNext()) {
-            Tree page = walk.next(Map.of());
-            bytes += page.requiredNumber("bytes");
-            page.trees("children").stream()
-                    .map(child -> child.as(Subtree.class))
-                    .forEach(part -> children.merge(part.path(), part, Znodes::sum));
-            page.trees("largestZnodes").forEach(znode -> znodes.add(znode.as(ZnodeSize.class)));
+            DataAnswer.SizesPage page = walk.next(DataRequest.Sizes::new).as(DataAnswer.SizesPage.class);
+            bytes += page.bytes();
+            page.children().forEach(part -> children.merge(part.path(), part, Znodes::sum));
+            znodes.addAll(page.largestZnodes());
         }
         return new Sizes(
                 path,
@@ -153,7 +150,7 @@ public final class Znodes {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT, "the period begins at %s, after its end %s".formatted(from, to));
         }
-        return members.readAll("subtrees", Map.of("from", from.toString(), "to", to.toString())).stream()
+        return members.readAll(new DataRequest.Subtrees(from, to)).stream()
                 .map(answer -> answer.as(Subtrees.class))
                 .min(Comparator.comparing(one -> distance(one.from(), from).plus(distance(one.to(), to))))
                 .orElseThrow();
@@ -169,37 +166,41 @@ public final class Znodes {
     }
 
     /** @param czxid of the znode that was read; one that was deleted and created again can have the same version */
-    public WriteResult write(String path, byte[] data, int version, Optional<String> czxid) {
-        Tree answer = change(
-                "write",
-                path,
-                data,
-                new FieldWriter().put("version", version).put("czxid", czxid).toMap());
-        return answer.isTrue("conflict")
+    public WriteResult write(String path, byte[] data, int version, Optional<Long> czxid) {
+        Tree answer = members.change(new DataRequest.Write(change(path, data), version, czxid), path)
+                .fields();
+        return answer.as(DataAnswer.Conflict.class).conflict()
                 ? new WriteResult.Conflict(znode(path))
-                : new WriteResult.Written(path, answer.required("version", Tree::integer));
+                : new WriteResult.Written(
+                        path, answer.as(DataAnswer.Written.class).version());
     }
 
     /** Creates a persistent znode with its parent's ACL. */
     public WriteResult.Written create(String path, byte[] data) {
+        Reply reply = members.change(new DataRequest.Create(change(path, data)), path);
         return new WriteResult.Written(
-                path, change("create", path, data, Map.of()).required("version", Tree::integer));
+                path, reply.fields().as(DataAnswer.Written.class).version());
     }
 
     public DeletionPreview deletionOf(String path) {
-        return members.read("deletion", Map.of("path", path)).fields().as(DeletionPreview.class, Map.of("path", path));
+        return about(path, members.read(new DataRequest.Deletion(path)), DeletionPreview.class);
     }
 
     /** If it stops after a part of a large subtree, the failure says which part is deleted. */
     public Deleted delete(String path, String fingerprint) {
-        Tree answer = change("delete", path, new byte[0], Map.of("fingerprint", fingerprint));
-        return answer.as(Deleted.class, Map.of("path", path));
+        DataRequest request = new DataRequest.Delete(change(path, new byte[0]), fingerprint);
+        return about(path, members.change(request, path), Deleted.class);
+    }
+
+    private static <T extends Record & JsonObject> T about(String path, Reply reply, Class<T> type) {
+        return reply.fields().as(type, Map.of("path", path));
     }
 
     /** Reads first: that finds a new leader while the request can still be repeated. */
-    private Tree change(String route, String path, byte[] data, Map<String, Object> more) {
+    private Change change(String path, byte[] data) {
         String user = ensemble.user();
-        long limit = members.read("state", Map.of()).fields().requiredNumber("requestBytes");
+        Tree state = members.read(new DataRequest.State()).fields();
+        long limit = state.as(DataAnswer.Limits.class).requestBytes();
         if (data.length > limit) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
@@ -211,8 +212,6 @@ public final class Znodes {
             pieces.add(Base64.getEncoder()
                     .encodeToString(Arrays.copyOfRange(data, from, Math.min(data.length, from + PIECE))));
         }
-        Map<String, Object> request = new HashMap<>(more);
-        request.putAll(Map.of("path", path, "user", user, "data", pieces));
-        return members.change(route, request).fields();
+        return new Change(path, user, Optional.of(pieces));
     }
 }

@@ -5,6 +5,7 @@ import static io.arkeeper.testing.GoldenJson.assertWrittenAndRead;
 import static java.util.Optional.empty;
 
 import io.arkeeper.core.data.ChildrenPage;
+import io.arkeeper.core.data.Deleted;
 import io.arkeeper.core.data.DeletionPreview;
 import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.data.Subtrees;

@@ -132,9 +132,12 @@ final class ZnodesTest {
 
     @Test
     void piecesOfDifferentVersionsAreNotJoined() {
-        assertThatThrownBy(
-                        () -> znodes((_, _) -> json("{'data':'AA==','bytes':2,'mzxid':'0x%d'}".formatted(asked.size())))
-                                .znode("/a"))
+        String piece = """
+                {'data':'AA==','bytes':2,'mzxid':'MZXID','czxid':'0x1','version':1,'children':0,
+                 'created':'2026-01-01T10:00:00Z','modified':'2026-01-01T10:00:00Z'}""";
+
+        assertThatThrownBy(() -> znodes((_, _) -> json(piece.replace("MZXID", "0x" + asked.size())))
+                        .znode("/a"))
                 .hasMessageStartingWith("/a changes faster than it can be read");
     }
 
@@ -175,7 +178,7 @@ final class ZnodesTest {
         walks.sizes("/a", _ -> {});
         walks.subtrees(Instant.EPOCH, Instant.EPOCH.plusMillis(1500));
         pieces.znode("/a");
-        walks.write("/a", new byte[] {1, 2}, 3, Optional.of("0x4"));
+        walks.write("/a", new byte[] {1, 2}, 3, Optional.of(4L));
         walks.create("/a", new byte[] {1, 2});
         walks.deletionOf("/a");
         walks.delete("/a", "ff");

@@ -1,6 +1,8 @@
 package io.arkeeper.member.backup.program;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.data.DataAnswer;
+import io.arkeeper.core.data.DataRequest;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.member.client.ControlPort;
 import io.arkeeper.member.server.files.ZnodeKind;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Asks the member for the kinds of znodes. ZooKeeper shows containers and TTL nodes to clients as persistent ones.
@@ -34,8 +37,8 @@ record LiveKinds(ControlPort control) {
                     size += batch.getLast().length()) {
                 batch.add(left.next());
             }
-            for (Tree znode : ask(batch).trees("znodes")) {
-                kinds.put(znode.requiredText("path"), ZnodeKind.of(znode.requiredNumber("owner")));
+            for (DataAnswer.Owner znode : ask(batch).as(DataAnswer.Owners.class).znodes()) {
+                kinds.put(znode.path(), ZnodeKind.of(znode.owner()));
             }
         }
         return kinds;
@@ -43,8 +46,9 @@ record LiveKinds(ControlPort control) {
 
     /** Any zxid makes a follower answer too. It has applied what the session has read from it. */
     private Tree ask(List<String> paths) throws IOException {
+        DataRequest request = new DataRequest.Owners(paths, new DataRequest.Applied(Optional.of(0L)));
         ControlPort.Answer answer = control.post(
-                "/data/owners", "application/json", JSON.std.asString(Map.of("paths", paths, "zxid", "0x0")), TIMEOUT);
+                DataRequest.route(request.getClass()), "application/json", JSON.std.asString(request.toMap()), TIMEOUT);
         return switch (answer.status()) {
             case HttpURLConnection.HTTP_OK -> Tree.strict(JSON.std.mapFrom(answer.body()));
             // A local member of version 0.2.0 lacks the route, and the command warns of that.

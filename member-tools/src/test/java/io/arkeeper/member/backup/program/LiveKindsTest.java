@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.arkeeper.member.client.ControlPort;
 import io.arkeeper.member.server.files.ZnodeKind;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class LiveKindsTest {
     @Test
     void theRequestKeepsItsJson_andAMemberWithoutTheRouteGivesNoKinds() throws IOException {
         List<Map<String, Object>> requests = new CopyOnWriteArrayList<>();
-        HttpServer member = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer member = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         member.start();
         try {
             LiveKinds kinds = new LiveKinds(

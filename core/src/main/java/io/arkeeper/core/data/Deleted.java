@@ -1,4 +1,4 @@
-package io.arkeeper.cli.operation.data;
+package io.arkeeper.core.data;
 
 import io.arkeeper.core.json.JsonObject;
 

@@ -11,6 +11,7 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;
 import io.arkeeper.core.adopt.OldServers;
+import io.arkeeper.core.backup.RestoreOrder;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Epochs;
 import io.arkeeper.core.database.Finding;
@@ -24,7 +25,6 @@ import io.arkeeper.member.disk.AdoptionNote;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.RestoreFiles;
-import io.arkeeper.member.disk.RestoreOrder;
 import io.arkeeper.member.repair.Repair;
 import io.arkeeper.member.server.files.DatabaseReport;
 import java.io.IOException;
@@ -125,14 +125,14 @@ final class MemberJsonTest {
             {"id":"a","epoch":4,"skip":0,"restorable":"0x6"}    | passes
             {"id":"a","epoch":4,"restorable":"0x6","newer":1}   | passes
             {"id":"a","epoch":4,"skip":1,"restorable":"0x6"}    | does not skip
-            {"id":"a","epoch":4,"skip":"0","restorable":"0x6"}  | does not skip
-            {"id":"a","epoch":4,"skip":null,"restorable":"0x6"} | null
-            {"epoch":4,"restorable":"0x6"}                      | lacks id, epoch or restorable
-            {"id":7,"epoch":4,"restorable":"0x6"}               | lacks id, epoch or restorable
-            {"id":"a","restorable":"0x6"}                       | lacks id, epoch or restorable
-            {"id":"a","epoch":"4","restorable":"0x6"}           | lacks id, epoch or restorable
-            {"id":"a","epoch":4}                                | lacks id, epoch or restorable
-            {"id":"a","epoch":4,"restorable":6}                 | lacks id, epoch or restorable
+            {"id":"a","epoch":4,"skip":"0","restorable":"0x6"}  | cannot be used
+            {"id":"a","epoch":4,"skip":null,"restorable":"0x6"} | cannot be used
+            {"epoch":4,"restorable":"0x6"}                      | cannot be used
+            {"id":7,"epoch":4,"restorable":"0x6"}               | cannot be used
+            {"id":"a","restorable":"0x6"}                       | cannot be used
+            {"id":"a","epoch":"4","restorable":"0x6"}           | cannot be used
+            {"id":"a","epoch":4}                                | cannot be used
+            {"id":"a","epoch":4,"restorable":6}                 | cannot be used
             zk-0                                                | is not JSON
             """)
     void recoveryOrder(String order, String outcome, @TempDir Path volume) throws IOException {

@@ -3,6 +3,7 @@ package io.arkeeper.member.disk;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.CopySpace;
 import io.arkeeper.core.io.Directories;
+import io.arkeeper.core.recovery.CopyList.Copy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -41,9 +42,6 @@ public final class DatabaseCopies {
     private static final String ORDER = "order.json";
 
     private final DiskPaths paths;
-
-    /** @param folders on the data's volume, and on that of the transaction log if it has a part there */
-    public record Copy(String name, Instant at, long bytes, List<Path> folders) {}
 
     DatabaseCopies(DiskPaths paths) {
         this.paths = paths;
@@ -158,8 +156,12 @@ public final class DatabaseCopies {
                 .distinct()
                 .toList()) {
             List<Path> folders = folders(name);
-            copies.add(
-                    new Copy(name, Files.getLastModifiedTime(folders.getFirst()).toInstant(), bytes(folders), folders));
+            Instant at = Files.getLastModifiedTime(folders.getFirst()).toInstant();
+            copies.add(new Copy(
+                    name,
+                    at,
+                    bytes(folders),
+                    folders.stream().map(Path::toString).toList()));
         }
         copies.sort(Comparator.comparing(Copy::at));
         return copies;

@@ -1,9 +1,12 @@
 package io.arkeeper.member.disk;
 
+import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.backup.RestoreOrder;
+import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,15 +120,15 @@ public final class RestoreFiles {
     private void write(Path file, RestoreOrder order) {
         DiskFailures.writing(paths.root(), () -> {
             Files.createDirectories(file.getParent());
-            VolumeFiles.replace(file, order.text());
+            VolumeFiles.replace(file, JSON.std.asString(order.toMap()) + "\n");
         });
     }
 
     private static Optional<RestoreOrder> read(Path file) {
         Optional<String> text = VolumeFiles.read(file);
         try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(RestoreOrder.parse(text.get()));
-        } catch (IOException e) {
+            return text.isEmpty() ? Optional.empty() : Optional.of(RestoreOrder.of(JSON.std.mapFrom(text.get())));
+        } catch (IOException | UnusableContent e) {
             throw new MemberFailure(
                     MemberExit.DISK_NOT_WRITABLE,
                     "%s cannot be read (%s); delete the file and run 'arkeeper restore' again"

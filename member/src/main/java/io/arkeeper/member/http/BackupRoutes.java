@@ -3,7 +3,7 @@ package io.arkeeper.member.http;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.Verdict;
-import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.backup.RestoreOrder;
 import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.config.ChrootsFile;
@@ -34,7 +34,7 @@ record BackupRoutes(MemberParts member, RestoreRequests restores) {
     void addTo(Routes control) {
         control.on("POST", "/backup", this::backUp)
                 .on("POST", "/backup/program", this::program)
-                .on("POST", "/restore", this::restore);
+                .on("POST", RestoreOrder.PATH, this::restore);
     }
 
     private HttpAnswer backUp(String body) {
@@ -56,8 +56,7 @@ record BackupRoutes(MemberParts member, RestoreRequests restores) {
         member.archiver().ifPresent(Archiver::cancelVerification);
         List<String> predecessors =
                 member.server().map(EmbeddedServer::predecessors).orElse(List.of());
-        return HttpAnswer.json(JSON.std.asString(new FieldWriter()
-                .putAll(restores.programContext(predecessors))
+        return HttpAnswer.json(JSON.std.asString(restores.programContext(predecessors)
                 .put("txnLog", member.settings().txnLog().map(Path::toString))
                 .put("saslUsers", member.auth().saslUsers())
                 .put("ownZnodes", PresentData.BUILT_IN_ZNODES + chroots())

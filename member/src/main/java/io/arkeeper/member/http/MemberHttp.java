@@ -3,6 +3,9 @@ package io.arkeeper.member.http;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.ControlPortHint;
 import io.arkeeper.core.Verdict;
+import io.arkeeper.core.database.DatabaseFacts;
+import io.arkeeper.core.recovery.CopyList;
+import io.arkeeper.core.recovery.RecoveryOrder;
 import io.arkeeper.core.report.EnsembleReport;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.config.BindAddresses;
@@ -162,10 +165,10 @@ public final class MemberHttp implements AutoCloseable {
         control.on("POST", "/fence", body -> ordered(member.fence().add(body), () -> {}));
         Repair repair =
                 new Repair(member.context(), member.disk(), member.adoption()::current, member.applyFailures()::last);
-        control.on("GET", "/disk", body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
-                .on("GET", "/copies", body -> HttpAnswer.json(JSON.std.asString(repair.copies())))
+        control.on("GET", DatabaseFacts.PATH, body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
+                .on("GET", CopyList.PATH, body -> HttpAnswer.json(JSON.std.asString(repair.copies())))
                 .on("POST", "/resync", body -> ordered(repair.resync(body), stop))
-                .on("POST", "/recover", body -> ordered(repair.recover(body), stop));
+                .on("POST", RecoveryOrder.PATH, body -> ordered(repair.recover(body), stop));
     }
 
     /** The count of each status that an answer can have here begins at 0. */

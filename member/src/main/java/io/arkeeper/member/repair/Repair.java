@@ -11,13 +11,17 @@ import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.core.forming.PeerStatement.Silent;
 import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.json.UnusableContent;
+import io.arkeeper.core.recovery.CopyList;
+import io.arkeeper.core.recovery.CopyList.Copy;
+import io.arkeeper.core.recovery.RecoveryOrder;
 import io.arkeeper.core.recovery.Resync;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.common.Versions;
-import io.arkeeper.member.disk.DatabaseCopies;
 import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.disk.MemberDisk;
@@ -27,11 +31,9 @@ import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.DatabaseReport;
 import io.arkeeper.member.status.MemberContext;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,17 +71,15 @@ public final class Repair {
 
     /** The state of the database on its volume. Reads all of it. */
     public Map<String, Object> disk() throws IOException {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", context.self().podName());
-        context.status().get().config().ifPresent(config -> {
-            fields.put("configVersion", Zxid.text(config.version()));
-            fields.put("config", config.lines());
-        });
-        Optional<DatabaseState> state = state();
-        if (state.isPresent()) {
-            fields.putAll(new DatabaseReport(state.get()).fields());
-        }
-        return fields;
+        Optional<EnsembleConfig> config = context.status().get().config();
+        return new FieldWriter()
+                .put("name", context.self().podName())
+                .put("configVersion", config.map(EnsembleConfig::version).map(Zxid::text))
+                .put("config", config.map(EnsembleConfig::lines))
+                .putAll(state().map(DatabaseReport::new)
+                        .map(DatabaseReport::fields)
+                        .orElse(Map.of()))
+                .toMap();
     }
 
     private Optional<DatabaseState> state() throws IOException {
@@ -120,21 +120,16 @@ public final class Repair {
 
     /** The copies of earlier data on its volumes, and why it would refuse another. */
     public Map<String, Object> copies() throws IOException {
-        List<DatabaseCopies.Copy> copies =
+        List<Copy> copies =
                 disk.get().isPresent() ? disk.get().orElseThrow().copies().list() : List.of();
-        return new FieldWriter()
-                .put("copies", copies.stream().map(Repair::fields).toList())
-                .put("refusal", tooManyCopies().map(Verdict::reason))
+        return new CopyList(
+                        copies.stream().map(Repair::inSeconds).toList(),
+                        tooManyCopies().map(Verdict::reason))
                 .toMap();
     }
 
-    private static Map<String, Object> fields(DatabaseCopies.Copy copy) {
-        return new FieldWriter()
-                .put("name", copy.name())
-                .put("at", copy.at().truncatedTo(ChronoUnit.SECONDS).toString())
-                .put("bytes", copy.bytes())
-                .put("folders", copy.folders().stream().map(Path::toString).toList())
-                .toMap();
+    private static Copy inSeconds(Copy copy) {
+        return new Copy(copy.name(), copy.at().truncatedTo(ChronoUnit.SECONDS), copy.bytes(), copy.folders());
     }
 
     private Optional<AdoptionReport> adoption() {
@@ -191,18 +186,15 @@ public final class Repair {
                         .formatted(context.self().podName(peer.getKey()))));
     }
 
-    /** @param body JSON: {@code id}, {@code epoch}, and as the operator saw them {@code restorable} and how many transactions to {@code skip} */
+    /** @param body a {@link RecoveryOrder} */
     public Verdict recover(String body) throws IOException {
-        Map<String, Object> fields;
+        RecoveryOrder order;
         try {
-            fields = JSON.std.mapFrom(body);
+            order = Tree.strict(JSON.std.mapFrom(body)).as(RecoveryOrder.class);
         } catch (IOException e) {
             return Verdict.no("the order is not JSON (%s); run 'arkeeper recover'".formatted(e.getMessage()));
-        }
-        if (!(fields.get("id") instanceof String id)
-                || !(fields.get("epoch") instanceof Number epoch)
-                || !(fields.get("restorable") instanceof String restorable)) {
-            return Verdict.no("the order lacks id, epoch or restorable; run 'arkeeper recover'");
+        } catch (UnusableContent e) {
+            return Verdict.no("the order cannot be used (%s); run 'arkeeper recover'".formatted(e.getMessage()));
         }
         if (disk.get().isEmpty()) {
             return notCheckedYet();
@@ -212,7 +204,7 @@ public final class Repair {
                 .filter(_ -> context.status().get().cause() == Cause.TRANSACTION_FAILED)
                 .map(ApplyFailure::zxids)
                 .orElse(List.of());
-        if (!fields.getOrDefault("skip", 0).equals(skipped.size())) {
+        if (order.skip() != skipped.size()) {
             return Verdict.no(
                     "it cannot apply %d of its transactions, which the order does not skip; run 'arkeeper recover' of version %s"
                             .formatted(skipped.size(), Versions.arkeeper()));
@@ -220,14 +212,14 @@ public final class Repair {
         return adoption()
                 .map(_ -> ADOPTING)
                 .or(() -> servingMember(context.reports()))
-                .or(() -> otherData(restorable))
+                .or(() -> otherData(order.restorable()))
                 .or(this::tooManyCopies)
                 .or(this::missingSpace)
                 .orElseGet(() -> {
                     disk.get()
                             .orElseThrow()
                             .orders()
-                            .give(new DiskOrder.Reform(id, Instant.now(), epoch.longValue(), skipped));
+                            .give(new DiskOrder.Reform(order.id(), Instant.now(), order.epoch(), skipped));
                     return Verdict.yes("copies its database, then forms the ensemble again");
                 });
     }

@@ -1,8 +1,12 @@
 package io.arkeeper.member.repair;
 
+import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.HostAndPort;
 import io.arkeeper.core.Verdict;
+import io.arkeeper.core.backup.RestoreOrder;
 import io.arkeeper.core.backup.RestoreStart;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.member.backup.ReplayMemory;
 import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.config.BindAddresses;
@@ -10,13 +14,11 @@ import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.RestoreFiles;
-import io.arkeeper.member.disk.RestoreOrder;
 import io.arkeeper.member.status.MemberContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -93,7 +95,7 @@ public final class RestoreRequests implements AutoCloseable {
             return room;
         }
         try {
-            RestoreOrder order = RestoreOrder.parse(body);
+            RestoreOrder order = RestoreOrder.of(JSON.std.mapFrom(body));
             if (!order.source().equals(context.self().id())) {
                 files.expect(order);
                 watch();
@@ -105,7 +107,7 @@ public final class RestoreRequests implements AutoCloseable {
             }
             begin(order);
             return Verdict.yes("restarts with the restored data");
-        } catch (IOException e) {
+        } catch (IOException | UnusableContent e) {
             return Verdict.no("the order cannot be stored (%s)".formatted(e.getMessage()));
         }
     }
@@ -122,27 +124,22 @@ public final class RestoreRequests implements AutoCloseable {
     }
 
     /** What the program that reads backups needs to know of this member. It holds no secret. */
-    public Map<String, Object> programContext(List<String> predecessors) throws IOException {
+    public FieldWriter programContext(List<String> predecessors) throws IOException {
         MemberSettings settings = context.settings();
         BindAddresses ports = new BindAddresses(settings);
         String host = ports.loopback(0).getAddress().getHostAddress();
         List<String> ensembles = new ArrayList<>(predecessors);
         context.status().get().ensemble().ifPresent(own -> ensembles.add(own.value()));
-        return Map.of(
-                "settings",
-                settings.backup().variables(),
-                "heapBytes",
-                ReplayMemory.available(),
-                "requestBytes",
-                settings.zooCfg().limits().requestBytes(),
-                "volume",
-                settings.data().toString(),
-                "ensembles",
-                ensembles,
-                "client",
-                HostAndPort.text(host, ports.clients().getPort()),
-                "control",
-                HostAndPort.text(host, settings.topology().ports().control()));
+        return new FieldWriter()
+                .put("settings", settings.backup().variables())
+                .put("heapBytes", ReplayMemory.available())
+                .put("requestBytes", settings.zooCfg().limits().requestBytes())
+                .put("volume", settings.data().toString())
+                .put("ensembles", ensembles)
+                .put("client", HostAndPort.text(host, ports.clients().getPort()))
+                .put(
+                        "control",
+                        HostAndPort.text(host, settings.topology().ports().control()));
     }
 
     @Override

@@ -7,10 +7,12 @@ import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.repair.MemberCopies;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.backup.ProgramResults.Prepared;
+import io.arkeeper.core.backup.RestoreOrder;
 import io.arkeeper.core.backup.RestoreStart;
 import io.arkeeper.core.json.FieldWriter;
-import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +31,6 @@ import java.util.stream.IntStream;
  * @param tasks that run in the source's pod
  */
 record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks, Listener listener) {
-    private static final String RESTORE = "/restore";
 
     /** @throws CommandFailure where the members cannot be restored now */
     void requirePossible() {
@@ -38,8 +39,8 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
 
     RestoreResult.Possible rehearse(FieldWriter request, LossGuard guard) throws IOException {
         try {
-            Tree prepared = prepare(request);
-            return new RestoreResult.Possible(prepared.requiredText("moment"), guard.loss(prepared));
+            Prepared prepared = prepare(request);
+            return new RestoreResult.Possible(prepared.moment(), guard.loss(prepared));
         } finally {
             discard();
         }
@@ -47,7 +48,7 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
 
     RestoreResult.Restored run(FieldWriter request, LossGuard guard, Duration timeout)
             throws IOException, InterruptedException {
-        Tree prepared;
+        Prepared prepared;
         List<MemberReport> ordered;
         new MemberCopies(members.client()).requireKept(answering(), listener);
         try {
@@ -55,7 +56,7 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
             guard.require(guard.loss(prepared));
             listener.showAndRequire(
                     "All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/), and stays until you delete it."
-                            .formatted(prepared.requiredText("moment")));
+                            .formatted(prepared.moment()));
             guard.requireAgain(prepared);
             ordered = answering();
             order(prepared, ordered);
@@ -64,29 +65,20 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
             throw e;
         }
         listener.step("the restore has begun; the members finish it even if this command is interrupted");
-        return new RestoreResult.Restored(
-                prepared.requiredText("moment"), await(prepared.text("ensemble"), ordered, timeout));
+        return new RestoreResult.Restored(prepared.moment(), await(prepared.ensemble(), ordered, timeout));
     }
 
-    private Tree prepare(FieldWriter request) throws IOException {
+    private Prepared prepare(FieldWriter request) throws IOException {
         List<MemberReport> reports = answering();
-        return tasks.run(
-                "prepare",
-                request.put(
-                                "epoch",
-                                reports.stream()
-                                        .flatMap(member -> member.epoch().stream())
-                                        .reduce(0L, Math::max))
-                        .put(
-                                "replaced",
-                                reports.stream()
-                                        .flatMap(member -> member.ensemble().stream())
-                                        .toList())
-                        .toMap());
+        long epoch = reports.stream().flatMap(member -> member.epoch().stream()).reduce(0L, Math::max);
+        List<String> replaced =
+                reports.stream().flatMap(member -> member.ensemble().stream()).toList();
+        request.put("epoch", epoch).put("replaced", replaced);
+        return tasks.run("prepare", request.toMap()).as(Prepared.class);
     }
 
     private void discard() {
-        members.post(source, RESTORE, "");
+        members.post(source, RestoreOrder.PATH, "");
     }
 
     private List<MemberReport> answering() {
@@ -96,9 +88,9 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
                     ExitCode.BAD_INPUT,
                     "the members are adopting an old ensemble; finish `adopt` first, or restore into another release");
         }
-        List<Integer> voters = voters(reports);
-        List<Integer> silent = voters.stream()
-                .filter(id -> reports.stream().noneMatch(member -> member.id() == id))
+        Set<MemberId> voters = voters(reports);
+        List<MemberId> silent = voters.stream()
+                .filter(id -> reports.stream().noneMatch(member -> member.id() == id.value()))
                 .toList();
         if (RestoreStart.areMajority(silent.size(), voters.size())) {
             throw new CommandFailure(
@@ -109,28 +101,24 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
         return reports;
     }
 
-    private List<Integer> voters(List<MemberReport> reports) {
+    private Set<MemberId> voters(List<MemberReport> reports) {
         return reports.stream()
                 .flatMap(member -> member.config().stream())
                 .max(Comparator.comparingLong(EnsembleConfig::version))
-                .map(config -> config.voters().stream().map(MemberId::value))
+                .map(config -> config.voters().stream())
                 .orElseGet(() ->
-                        IntStream.rangeClosed(1, source.servers().orElseThrow()).boxed())
-                .toList();
+                        IntStream.rangeClosed(1, source.servers().orElseThrow()).mapToObj(MemberId::new))
+                .collect(Collectors.toSet());
     }
 
-    private void order(Tree prepared, List<MemberReport> reports) {
-        String order = JsonText.of(new FieldWriter()
-                .put("format", 1)
-                .put("ensemble", prepared.requiredText("ensemble"))
-                .put("epoch", prepared.number("epoch").orElseThrow())
-                .put("source", source.id())
-                .put("voters", voters(reports))
-                .toMap());
+    private void order(Prepared prepared, List<MemberReport> reports) {
+        EnsembleId ensemble = new EnsembleId(prepared.ensemble());
+        String order = JsonText.of(
+                new RestoreOrder(ensemble, new MemberId(source.id()), prepared.epoch(), voters(reports)).toMap());
         reports.stream()
                 .filter(member -> member.id() != source.id())
-                .forEach(member -> members.postControl(member, RESTORE, order));
-        HttpGet.Answer answer = members.post(source, RESTORE, order);
+                .forEach(member -> members.postControl(member, RestoreOrder.PATH, order));
+        HttpGet.Answer answer = members.post(source, RestoreOrder.PATH, order);
         if (answer.status() == 0) { // it may have restarted before its answer was sent
             listener.warning("%s did not confirm its order; if it does not restart, run the command again"
                     .formatted(source.name()));
@@ -140,14 +128,13 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
     }
 
     /** Returns whether all pods serve, and not only those that got the order. */
-    private boolean await(Optional<String> ensemble, List<MemberReport> ordered, Duration timeout)
-            throws InterruptedException {
+    private boolean await(String ensemble, List<MemberReport> ordered, Duration timeout) throws InterruptedException {
         Set<String> waiting = ordered.stream().map(MemberReport::name).collect(Collectors.toCollection(TreeSet::new));
         boolean isWhole = waiting.containsAll(members.client().pods());
         boolean done = BackupMembers.await(timeout, () -> {
             for (MemberReport member : members.reports()) {
                 if (member.ready()
-                        && member.ensemble().equals(ensemble)
+                        && member.ensemble().equals(Optional.of(ensemble))
                         && (!isWhole || knowsAllVoters(member))
                         && waiting.remove(member.name())) {
                     listener.step(member.name() + " serves the restored data");

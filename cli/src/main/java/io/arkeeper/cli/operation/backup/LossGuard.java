@@ -4,7 +4,7 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.core.backup.Loss;
-import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.backup.ProgramResults.Prepared;
 import io.arkeeper.core.report.PresentData;
 import java.util.Optional;
 
@@ -17,9 +17,8 @@ import java.util.Optional;
 record LossGuard(
         BackupMembers members, PresentData present, Optional<Loss> known, boolean accepted, Listener listener) {
 
-    /** @param result of the program */
-    Optional<String> loss(Tree result) {
-        return result.text("loss").or(() -> known.map(Loss::sentence));
+    Optional<String> loss(Prepared result) {
+        return result.unsaved().loss().or(() -> known.map(Loss::sentence));
     }
 
     void require(Optional<String> loss) {
@@ -33,9 +32,9 @@ record LossGuard(
     }
 
     /** Clients have written during the replay and the question, and the target may have failed meanwhile. */
-    void requireAgain(Tree result) throws InterruptedException {
+    void requireAgain(Prepared result) throws InterruptedException {
         PresentData now = new PresentReader(members).readAndMarkEnd();
-        long saved = Math.max(now.archived(), result.number("saved").orElse(-1L));
+        long saved = Math.max(now.archived(), result.unsaved().saved().orElse(-1));
         boolean stillEmpty = saved < 0
                 && loss(result).isEmpty()
                 && now.isEmpty(present.znodes().orElse(0L));

@@ -5,6 +5,7 @@ import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.operation.Stopwatch;
 import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.database.DatabaseFacts;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
@@ -95,16 +96,12 @@ record PresentReader(BackupMembers members) {
 
     /** The highest zxid in the files of a member that has not loaded them; -1 where they cannot be read. */
     private long onVolume(MemberReport member) {
-        HttpGet.Answer answer =
-                members.client().getControl(member.name(), Ensemble.controlPort(member), "/disk", TO_READ_A_VOLUME);
+        HttpGet.Answer answer = members.client()
+                .getControl(member.name(), Ensemble.controlPort(member), DatabaseFacts.PATH, TO_READ_A_VOLUME);
         try {
-            return !answer.isSuccess()
-                    ? -1
-                    : Tree.of("the volume", JSON.std.mapFrom(answer.body()))
-                            .text("seen")
-                            .filter(zxid -> zxid.startsWith("0x"))
-                            .map(Long::decode)
-                            .orElse(-1L);
+            return answer.isSuccess()
+                    ? DatabaseFacts.seenIn(Tree.of("the volume", JSON.std.mapFrom(answer.body())))
+                    : -1;
         } catch (IOException e) {
             return -1;
         }

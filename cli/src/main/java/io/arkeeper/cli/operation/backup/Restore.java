@@ -7,6 +7,7 @@ import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.core.backup.Loss;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.PathDifferences;
+import io.arkeeper.core.backup.ProgramResults.PathRestored;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.PresentData;
@@ -67,8 +68,9 @@ public final class Restore {
         }
         FieldWriter request =
                 request().put("path", znode).put("user", members.client().user());
-        return new RestoreResult.OfPath(
-                tasks.run("path", request.toMap(), differences).number("changes", 0));
+        return new RestoreResult.OfPath(tasks.run("path", request.toMap(), differences)
+                .as(PathRestored.class)
+                .changes());
     }
 
     private FieldWriter request() {

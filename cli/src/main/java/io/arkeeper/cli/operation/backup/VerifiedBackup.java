@@ -3,7 +3,8 @@ package io.arkeeper.cli.operation.backup;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.backup.Loss;
-import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.backup.ProgramResults.Unsaved;
+import io.arkeeper.core.backup.ProgramResults.Verified;
 import io.arkeeper.core.report.PresentData;
 import java.io.IOException;
 import java.util.Map;
@@ -24,13 +25,15 @@ public record VerifiedBackup(String target, Optional<String> behind) {
     public static VerifiedBackup verify(BackupTasks tasks, boolean all) throws IOException, InterruptedException {
         Optional<BackupMembers> members = tasks.members();
         if (members.isEmpty()) {
-            return new VerifiedBackup(tasks.run("verify", Map.of("all", all)).requiredText("target"), Optional.empty());
+            return new VerifiedBackup(
+                    tasks.run("verify", Map.of("all", all)).as(Verified.class).target(), Optional.empty());
         }
         PresentData present = new PresentReader(members.get()).read();
         try {
-            Tree result = tasks.run("verify", Map.of("all", all, "present", present.toMap()));
-            String target = result.requiredText("target");
-            Optional<String> behind = tasks.source().isOwnTarget() ? loss(result, present) : Optional.empty();
+            Verified result = tasks.run("verify", Map.of("all", all, "present", present.toMap()))
+                    .as(Verified.class);
+            String target = result.target();
+            Optional<String> behind = tasks.source().isOwnTarget() ? loss(result.unsaved(), present) : Optional.empty();
             if (behind.isPresent() && present.leaderTime().isPresent()) {
                 throw new CommandFailure(
                         ExitCode.NOT_VERIFIED,
@@ -44,9 +47,9 @@ public record VerifiedBackup(String target, Optional<String> behind) {
     }
 
     /** The program of version 0.1.0 knows of no loss. */
-    private static Optional<String> loss(Tree result, PresentData present) {
-        if (result.has("saved")) {
-            return result.text("loss");
+    private static Optional<String> loss(Unsaved result, PresentData present) {
+        if (result.saved().isPresent()) {
+            return result.loss();
         }
         return present.archived() < 0
                 ? Optional.empty()

@@ -11,6 +11,7 @@ import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.repair.DatabaseCheck.Verdict;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.recovery.CopyList;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -58,22 +59,13 @@ public final class MemberCopies {
                 .self(pod)
                 .map(this::ask)
                 .flatMap(MemberCopies::parse)
-                .map(answer -> answer.trees("copies").stream()
-                        .map(copy -> copy(pod, copy))
+                .map(answer -> answer.as(CopyList.class).copies().stream()
+                        .map(copy -> new Copy(pod, copy.name(), copy.at(), new DataSize(copy.bytes()), copy.folders()))
                         .toList());
     }
 
-    private static Copy copy(String pod, Tree fields) {
-        return new Copy(
-                pod,
-                fields.requiredText("name"),
-                Instant.parse(fields.requiredText("at")),
-                new DataSize(fields.number("bytes").orElse(0L)),
-                fields.texts("folders"));
-    }
-
     private HttpGet.Answer ask(MemberReport member) {
-        return client.getControl(member.name(), Ensemble.controlPort(member), "/copies", TO_ANSWER);
+        return client.getControl(member.name(), Ensemble.controlPort(member), CopyList.PATH, TO_ANSWER);
     }
 
     private static Optional<Tree> parse(HttpGet.Answer answer) {
@@ -109,7 +101,7 @@ public final class MemberCopies {
         HttpGet.Answer answer = ask(member);
         Optional<String> problem = answer.status() == UNKNOWN_PATH
                 ? replaced(member, member.disk().path() + "/" + folder, listener)
-                : parse(answer).flatMap(copies -> copies.text("refusal"));
+                : parse(answer).flatMap(CopyList::refusalIn);
         return problem.map(why -> "%s: %s. Nothing was changed".formatted(member.name(), why));
     }
 

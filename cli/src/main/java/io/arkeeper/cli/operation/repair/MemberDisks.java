@@ -9,6 +9,7 @@ import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.database.DatabaseFacts;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.recovery.DiskReport;
@@ -20,7 +21,6 @@ import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -101,46 +101,29 @@ final class MemberDisks {
     }
 
     private DiskReport disk(String pod, MemberReport self) {
-        HttpGet.Answer answer = client.getControl(pod, Ensemble.controlPort(self), "/disk", TO_READ_A_DISK);
+        HttpGet.Answer answer = client.getControl(pod, Ensemble.controlPort(self), DatabaseFacts.PATH, TO_READ_A_DISK);
         if (!answer.isSuccess()) {
             return new Silent("its disk cannot be read: " + answer.body());
         }
         try {
-            Tree disk = Tree.of("disk", JSON.std.mapFrom(answer.body()));
+            Map<String, Object> fields = JSON.std.mapFrom(answer.body());
+            DatabaseFacts disk = Tree.of("disk", fields).as(DatabaseFacts.class);
             return new Holds(
                     new DiskSummary(
                             new MemberId(self.id()),
                             pod,
-                            disk.isTrue("starts"),
-                            disk.number("acceptedEpoch").orElse(0L),
-                            disk.number("currentEpoch").orElse(0L),
-                            zxid(disk, "restorable"),
-                            zxid(disk, "seen"),
-                            disk.text("lastAt").map(Instant::parse),
-                            MemberReport.config(disk.asMap()),
-                            damage(disk),
+                            disk.starts(),
+                            disk.acceptedEpoch().orElse(0),
+                            disk.currentEpoch().orElse(0),
+                            disk.restorable(),
+                            disk.seen(),
+                            disk.lastAt(),
+                            MemberReport.config(fields),
+                            disk.firstDamage(),
                             self.ensemble().map(EnsembleId::new)),
                     false);
         } catch (IOException | UnusableContent | InvalidSetting e) {
             return new Silent("its report about its disk cannot be read: " + e.getMessage());
         }
-    }
-
-    private static long zxid(Tree disk, String key) {
-        return disk.text(key)
-                .filter(text -> text.startsWith("0x"))
-                .map(text -> Long.parseUnsignedLong(text.substring(2), 16))
-                .orElse(-1L);
-    }
-
-    private static Optional<String> damage(Tree disk) {
-        return disk.trees("findings").stream()
-                .filter(finding -> finding.isTrue("damage"))
-                .findFirst()
-                .map(finding -> "%s at byte %s: %s"
-                        .formatted(
-                                finding.text("file").orElse("?"),
-                                finding.text("offset").orElse("?"),
-                                finding.text("what").orElse("?")));
     }
 }

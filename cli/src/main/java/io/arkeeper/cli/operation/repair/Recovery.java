@@ -9,10 +9,10 @@ import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.recovery.DiskReport;
 import io.arkeeper.core.recovery.DiskSummary;
 import io.arkeeper.core.recovery.OperatorChoices;
+import io.arkeeper.core.recovery.RecoveryOrder;
 import io.arkeeper.core.recovery.RecoveryPlan;
 import io.arkeeper.core.recovery.RecoveryPlan.Reform;
 import io.arkeeper.core.recovery.RecoveryPlan.Refuse;
@@ -130,23 +130,15 @@ public final class Recovery {
                     .isPresent());
             listener.step("%s moved its data aside".formatted(other.pod()));
         }
-        request(chosen, "/recover", body(reform, skipped));
+        String restorable = Zxid.text(reform.from().restorable());
+        RecoveryOrder order = new RecoveryOrder(UUID.randomUUID().toString(), reform.epoch(), skipped, restorable);
+        request(chosen, RecoveryOrder.PATH, JsonText.of(order.toMap()));
         await(chosen, "serve", () -> disks.self(chosen)
                 .filter(MemberReport::ready)
                 .isPresent());
-        listener.step("%s serves again with its data up to %s"
-                .formatted(chosen, Zxid.text(reform.from().restorable())));
+        listener.step("%s serves again with its data up to %s".formatted(chosen, restorable));
         await(chosen, "sync all others and give them their votes", this::allServe);
         listener.step("all members serve again");
-    }
-
-    private static String body(Reform reform, int skipped) {
-        return JsonText.of(new FieldWriter()
-                .put("id", UUID.randomUUID().toString())
-                .put("epoch", reform.epoch())
-                .put("skip", skipped)
-                .put("restorable", Zxid.text(reform.from().restorable()))
-                .toMap());
     }
 
     private void request(String pod, String path, String body) {

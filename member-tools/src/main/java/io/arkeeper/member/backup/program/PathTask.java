@@ -6,6 +6,7 @@ import io.arkeeper.core.backup.Outline;
 import io.arkeeper.core.backup.PathDifference;
 import io.arkeeper.core.backup.PathDifferences;
 import io.arkeeper.core.backup.ProgramLine;
+import io.arkeeper.core.backup.ProgramResults.PathRestored;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.history.ZnodeChange;
 import io.arkeeper.member.backup.archive.Archive;
@@ -92,7 +93,7 @@ record PathTask(Archive archive, Dialogue dialogue) {
                 prove(request, planner, later, plan);
             }
             requireNoObstacle(plan, writes);
-            return Map.of("changes", plan.changes().size());
+            return new PathRestored(plan.changes().size()).toMap();
         } catch (KeeperException e) {
             throw new IOException(
                     "the ensemble cannot be read (%s), nothing was changed; run the command again"

@@ -3,10 +3,10 @@ package io.arkeeper.member.backup.program;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.backup.Mark;
+import io.arkeeper.core.backup.ProgramResults.Prepared;
 import io.arkeeper.core.backup.TimelineId;
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.core.identity.BackupOwner;
-import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.Replay;
@@ -44,12 +44,7 @@ record PrepareTask(Archive archive, Dialogue dialogue) {
         Path directory = files.prepare(ensemble);
         requireRoom(directory, replay.tree().snapshotBytes());
         replay.tree().save(directory, epoch, predecessors);
-        return new FieldWriter()
-                .put("ensemble", ensemble.value())
-                .put("epoch", epoch)
-                .put("moment", replay.reached().toString())
-                .putAll(unsaved.fields())
-                .toMap();
+        return new Prepared(ensemble.value(), epoch, replay.reached().toString(), unsaved.result()).toMap();
     }
 
     /** The member must be able to start with it, and its present data stay on the volume. */

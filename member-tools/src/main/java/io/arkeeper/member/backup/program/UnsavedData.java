@@ -3,8 +3,8 @@ package io.arkeeper.member.backup.program;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.Loss;
 import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.backup.ProgramResults.Unsaved;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.disk.DiskPaths;
@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -141,11 +141,8 @@ record UnsavedData(long saved, Optional<Position> end, Optional<Loss> loss, Prog
     }
 
     /** For the command. */
-    Map<String, Object> fields() {
-        return new FieldWriter()
-                .put("saved", saved)
-                .put("loss", loss.map(Loss::sentence))
-                .toMap();
+    Unsaved result() {
+        return new Unsaved(OptionalLong.of(saved), loss.map(Loss::sentence));
     }
 
     /**

@@ -3,8 +3,8 @@ package io.arkeeper.member.backup.program;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ArchivedSnapshot;
 import io.arkeeper.core.backup.Outline;
+import io.arkeeper.core.backup.ProgramResults.Verified;
 import io.arkeeper.core.backup.Verification;
-import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Catalog;
 import io.arkeeper.member.backup.archive.DamagedBackup;
@@ -33,9 +33,9 @@ record VerifyTask(Archive archive, Dialogue dialogue) {
                         timeline.id().equals(catalog.timelines().getLast().id()));
             }
         }
-        return new FieldWriter()
-                .put("target", archive.toString())
-                .putAll(UnsavedData.of(request, catalog, dialogue).fields())
+        return new Verified(
+                        archive.toString(),
+                        UnsavedData.of(request, catalog, dialogue).result())
                 .toMap();
     }
 

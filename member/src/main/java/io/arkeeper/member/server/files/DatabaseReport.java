@@ -1,5 +1,7 @@
 package io.arkeeper.member.server.files;
 
+import io.arkeeper.core.database.DatabaseFacts;
+import io.arkeeper.core.database.DatabaseFacts.Place;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.LogContent;
@@ -11,6 +13,7 @@ import io.arkeeper.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** Describes a {@link DatabaseState} in sentences, and as the fields of a JSON object. */
 public final class DatabaseReport {
@@ -109,31 +112,27 @@ public final class DatabaseReport {
 
     /** For programs, and for {@code recover}. */
     public Map<String, Object> fields() {
+        List<Place> findings = state.findings().stream()
+                .map(found -> new Place(found.file(), found.offset(), found.what(), found.isDamage()))
+                .toList();
         return new FieldWriter()
                 .put("sentence", sentence())
                 .put("sound", state.isSound())
-                .put("starts", state.starts())
-                .put("empty", state.isEmpty())
-                .put("restorable", Zxid.text(state.restorable()))
-                .put("seen", Zxid.text(state.seen()))
-                .put("lost", state.lost())
-                .put("lastAt", state.lastAt())
-                .put("acceptedEpoch", state.epochs().accepted())
-                .put("currentEpoch", state.epochs().current())
-                .put(
-                        "findings",
-                        state.findings().stream().map(FindingFields::new).toList())
+                .putAll(new DatabaseFacts(
+                        state.starts(),
+                        state.isEmpty(),
+                        state.restorable(),
+                        state.seen(),
+                        OptionalLong.of(state.lost()),
+                        state.lastAt(),
+                        state.epochs().accepted(),
+                        state.epochs().current(),
+                        findings))
                 .put(
                         "snapshots",
                         state.snapshots().stream().map(SnapshotFields::new).toList())
                 .put("logs", state.logs().stream().map(LogFields::new).toList())
                 .toMap();
-    }
-
-    private record FindingFields(String file, long offset, String what, boolean damage) implements JsonObject {
-        FindingFields(Finding finding) {
-            this(finding.file(), finding.offset(), finding.what(), finding.isDamage());
-        }
     }
 
     private record SnapshotFields(String file, String zxid, long znodes, long bytes, boolean sound)

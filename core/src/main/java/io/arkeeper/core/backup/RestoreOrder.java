@@ -1,9 +1,10 @@
-package io.arkeeper.member.disk;
+package io.arkeeper.core.backup;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
-import java.io.IOException;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
+import io.arkeeper.core.json.UnusableContent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,20 +12,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A member's part in a restore.
+ * A member's part in a restore: the request at {@link #PATH}, which the member also stores on its volume.
  *
  * @param ensemble the new identity; it keeps members with the old data out
  * @param source the member that has the restored data
  * @param epoch of the restored data
  * @param voters of the ensemble that is replaced
  */
-public record RestoreOrder(EnsembleId ensemble, MemberId source, long epoch, Set<MemberId> voters) {
-
+public record RestoreOrder(EnsembleId ensemble, MemberId source, long epoch, Set<MemberId> voters)
+        implements JsonObject {
+    public static final String PATH = "/restore";
     private static final int FORMAT = 1;
 
-    /** @throws IOException where the text is no order of this format */
-    public static RestoreOrder parse(String text) throws IOException {
-        Map<String, Object> fields = Objects.requireNonNullElse(JSON.std.mapFrom(text), Map.of());
+    /** @throws UnusableContent where the fields are no order of this format */
+    public static RestoreOrder of(Map<String, Object> json) {
+        Map<String, Object> fields = Objects.requireNonNullElse(json, Map.of());
         try {
             if (Integer.valueOf(FORMAT).equals(fields.get("format"))
                     && fields.get("ensemble") instanceof String ensemble
@@ -40,23 +42,19 @@ public record RestoreOrder(EnsembleId ensemble, MemberId source, long epoch, Set
                                 .collect(Collectors.toSet()));
             }
         } catch (IllegalArgumentException e) {
-            throw new IOException(e.getMessage(), e);
+            throw new UnusableContent(e.getMessage());
         }
-        throw new IOException("expected format 1 with ensemble, source, epoch and voters");
+        throw new UnusableContent("expected format 1 with ensemble, source, epoch and voters");
     }
 
-    String text() throws IOException {
-        return JSON.std.asString(Map.of(
-                        "format",
-                        FORMAT,
-                        "ensemble",
-                        ensemble.value(),
-                        "source",
-                        source.value(),
-                        "epoch",
-                        epoch,
-                        "voters",
-                        voters.stream().map(MemberId::value).sorted().toList()))
-                + "\n";
+    @Override
+    public Map<String, Object> toMap() {
+        return new FieldWriter()
+                .put("format", FORMAT)
+                .putAll(ensemble)
+                .put("epoch", epoch)
+                .put("source", source.value())
+                .put("voters", voters.stream().map(MemberId::value).sorted().toList())
+                .toMap();
     }
 }

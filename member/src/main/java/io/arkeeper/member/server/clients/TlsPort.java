@@ -105,8 +105,9 @@ public final class TlsPort {
      * handshake took too long, as happens on a busy member; nor where the event comes from the TLS handler that was replaced.
      */
     public void notice(Channel client, Object event) {
+        SslHandler handler = client.pipeline().get(SslHandler.class);
         if (event instanceof SslHandshakeCompletionEvent
-                && client.pipeline().get(SslHandler.class) instanceof SslHandler handler
+                && handler != null
                 && handler.handshakeFuture().cause() instanceof SSLException failure
                 && !(failure instanceof SslHandshakeTimeoutException)) {
             guards.blocked.malformed(client.remoteAddress());

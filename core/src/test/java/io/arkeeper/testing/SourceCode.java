@@ -22,6 +22,11 @@ public final class SourceCode {
                 .replaceAll("\"\\s*\\+\\s*\"", "");
     }
 
+    /** The golden files, which tests compare with the JSON that the code writes. */
+    public static String goldenJson() {
+        return read(Path.of("..", "core", "src", "test", "resources", "json"));
+    }
+
     private static String read(Path directory) {
         try (Stream<Path> files = Files.walk(directory)) {
             StringBuilder code = new StringBuilder();

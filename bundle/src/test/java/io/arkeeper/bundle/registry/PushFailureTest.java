@@ -80,6 +80,7 @@ final class PushFailureTest extends PushFixture {
     @ParameterizedTest
     @ValueSource(strings = {"HEAD", "POST", "PUT"})
     void aRegistryThatHangsIsReported(String method) {
+        stall = Duration.ofMillis(300);
         CountDownLatch end = new CountDownLatch(1);
         registry.play(exchange -> {
             if (!exchange.getRequestMethod().equals(method)) {

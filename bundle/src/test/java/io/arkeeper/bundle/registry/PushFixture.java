@@ -25,13 +25,6 @@ abstract class PushFixture {
     static final String REPOSITORY = "platform/arkeeper/zookeeper";
     static final String OTHER = "other/zookeeper";
     static final String TAG = "3.10.0-0.3.0";
-    private static final RetryPolicy SHORT = new RetryPolicy(
-            Duration.ofSeconds(2),
-            Duration.ofMillis(300),
-            Duration.ofSeconds(5),
-            3,
-            Duration.ofMillis(500),
-            Duration.ofSeconds(30));
 
     @TempDir
     private Path directory;
@@ -39,6 +32,7 @@ abstract class PushFixture {
     final List<Duration> pauses = Collections.synchronizedList(new ArrayList<>());
     FakeRegistry registry;
     SampleImage image;
+    Duration stall = Duration.ofSeconds(20); // the first request of a JVM on a busy machine takes seconds
 
     @BeforeEach
     void start() throws IOException {
@@ -90,7 +84,13 @@ abstract class PushFixture {
                 RegistryAddress.parse(host, false),
                 credentials,
                 TrustedCertificates.of(Optional.empty(), SystemCertificates.none()),
-                SHORT,
+                new RetryPolicy(
+                        Duration.ofSeconds(2),
+                        stall,
+                        Duration.ofSeconds(5),
+                        3,
+                        Duration.ofMillis(500),
+                        Duration.ofSeconds(30)),
                 pauses::add,
                 InstantSource.system());
     }

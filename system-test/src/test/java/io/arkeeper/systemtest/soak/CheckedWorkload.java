@@ -18,9 +18,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
@@ -210,9 +211,32 @@ public final class CheckedWorkload {
     public void remove(String member) {
         await("the round's znodes are removed").atMost(CALM).ignoreExceptions().until(() -> {
             try (ZooKeeper client = TestEnsemble.connect(member)) {
-                return client.exists(root, false) == null || ZKUtil.deleteRecursive(client, root, 500);
+                if (client.exists(root, false) != null) {
+                    remove(client, List.of(root));
+                }
+                return true;
             }
         });
+    }
+
+    /** Lists only parents. ZooKeeper's own recursive deletion asks for the children of each leaf, one after the other. */
+    private static void remove(ZooKeeper client, List<String> paths) throws KeeperException, InterruptedException {
+        for (List<String> batch :
+                paths.stream().gather(Gatherers.windowFixed(500)).toList()) {
+            List<Op> deletions = batch.stream().map(path -> Op.delete(path, -1)).toList();
+            try {
+                client.multi(deletions);
+            } catch (KeeperException.NotEmptyException e) {
+                for (String parent : batch) {
+                    remove(
+                            client,
+                            client.getChildren(parent, false).stream()
+                                    .map(name -> parent + "/" + name)
+                                    .toList());
+                }
+                client.multi(deletions);
+            }
+        }
     }
 
     private static void make(ZooKeeper client, String path) throws KeeperException, InterruptedException {

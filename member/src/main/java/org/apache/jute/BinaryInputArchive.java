@@ -1,5 +1,6 @@
 package org.apache.jute;
 
+import java.nio.ByteBuffer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.DataInput;
@@ -119,6 +120,13 @@ public class BinaryInputArchive implements InputArchive {
         byte[] bytes = new byte[length];
         in.readFully(bytes);
         return bytes;
+    }
+
+    /** Several fields at once. */
+    public ByteBuffer read(int length) throws IOException {
+        byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        return ByteBuffer.wrap(bytes);
     }
 
     private byte[] readInParts(int length) throws IOException {

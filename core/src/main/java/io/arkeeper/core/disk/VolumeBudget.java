@@ -12,6 +12,7 @@ public record VolumeBudget(DiskSpace space, long ownBytes) {
 
     private static final int STEPS = 64;
     private static final long LEAST_STEP = 1 << 16; // bytes
+    private static final long LARGEST_STEP = 1 << 26;
 
     /** What other files leave of the volume. A file system that does not tell its size is trusted. */
     private long capacity() {
@@ -20,9 +21,12 @@ public record VolumeBudget(DiskSpace space, long ownBytes) {
                 : Math.min(space.totalBytes(), space.freeBytes() + ownBytes);
     }
 
-    /** The bytes of one log file. A member checks the space before each. */
+    /**
+     * The bytes of one log file. A member checks the space before each. For a learner, the leader reads a file from its
+     * beginning, and applies no transaction meanwhile.
+     */
     public long step() {
-        return Math.max(LEAST_STEP, capacity() / STEPS);
+        return Math.clamp(capacity() / STEPS, LEAST_STEP, LARGEST_STEP);
     }
 
     /**

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Checks the embedded server five times a second, more often before it serves, and updates the member's status.
+ * Checks the embedded server five times a second, more often in the first seconds, and updates the member's status.
  *
  * <p>It uses threads of its own because the server's locks may be held while a name server does not answer; probes read
  * the last status and never wait.
@@ -42,6 +42,7 @@ final class ServerWatch implements AutoCloseable {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final Duration STARTUP_CHECK_INTERVAL = Duration.ofMillis(20); // clients wait for the start
+    private static final Duration FAST_START = Duration.ofSeconds(5); // a longer one needs the processor for its data
     private static final Obstacle ELECTION = new Obstacle(Cause.ELECTING, "looking for a leader");
     private static final Duration PEER_POLL_INTERVAL = Duration.ofSeconds(2);
 
@@ -55,6 +56,7 @@ final class ServerWatch implements AutoCloseable {
     private final Consumer<String> whenForeign;
     private final Loop checking = new Loop("server-watch", this::pause, this::check);
     private final Loop explaining = new Loop("election-outlook", PEER_POLL_INTERVAL, this::explain);
+    private final long createdNanos = System.nanoTime();
     private volatile boolean served;
     private volatile boolean serving;
     private volatile Obstacle outlook = ELECTION;
@@ -85,7 +87,8 @@ final class ServerWatch implements AutoCloseable {
     }
 
     private Duration pause() {
-        return served ? CHECK_INTERVAL : STARTUP_CHECK_INTERVAL;
+        boolean isYoung = System.nanoTime() - createdNanos < FAST_START.toNanos();
+        return served || !isYoung ? CHECK_INTERVAL : STARTUP_CHECK_INTERVAL;
     }
 
     private void check() {

@@ -1,5 +1,8 @@
 package org.apache.zookeeper.server;
 
+import org.apache.jute.BinaryInputArchive;
+import java.util.List;
+import java.nio.ByteBuffer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.member.server.tree.ChildNames;
@@ -18,6 +21,9 @@ import org.apache.zookeeper.data.StatPersisted;
  * path can replace it. Its record in a snapshot is ZooKeeper's.
  */
 public final class DataNode implements Record {
+
+    /** What follows the data in a snapshot: the number of the ACL, and the Stat. */
+    public static final int FIELD_BYTES = 7 * Long.BYTES + 3 * Integer.BYTES;
 
     private static final String RECORD = "node";
 
@@ -46,6 +52,11 @@ public final class DataNode implements Record {
     /** A read-only view. */
     public synchronized Set<String> getChildren() {
         return children == null ? Set.of() : children;
+    }
+
+    /** See {@link ChildNames#all}. */
+    public synchronized List<byte[]> storedChildren() {
+        return children == null ? List.of() : children.all();
     }
 
     public boolean addChild(String name) {
@@ -110,13 +121,35 @@ public final class DataNode implements Record {
         out.endRecord(this, RECORD);
     }
 
+    /** Puts the {@link #FIELD_BYTES} of {@link #serialize}. */
+    public synchronized void putFields(ByteBuffer fields) {
+        fields.putLong(acl)
+                .putLong(stat.getCzxid())
+                .putLong(stat.getMzxid())
+                .putLong(stat.getCtime())
+                .putLong(stat.getMtime())
+                .putInt(stat.getVersion())
+                .putInt(stat.getCversion())
+                .putInt(stat.getAversion())
+                .putLong(stat.getEphemeralOwner())
+                .putLong(stat.getPzxid());
+    }
+
+    /** Reads the fields in one piece, because each read passes three streams. ZooKeeper has no other kind of archive to read. */
     @Override
     public synchronized void deserialize(InputArchive in, String tag) throws IOException {
-        stat = new StatPersisted();
-        in.startRecord(RECORD);
         data = in.readBuffer("data");
-        acl = in.readLong("acl");
-        in.readRecord(stat, "statpersisted");
-        in.endRecord(RECORD);
+        ByteBuffer fields = ((BinaryInputArchive) in).read(FIELD_BYTES);
+        acl = fields.getLong();
+        stat = new StatPersisted(
+                fields.getLong(),
+                fields.getLong(),
+                fields.getLong(),
+                fields.getLong(),
+                fields.getInt(),
+                fields.getInt(),
+                fields.getInt(),
+                fields.getLong(),
+                fields.getLong());
     }
 }

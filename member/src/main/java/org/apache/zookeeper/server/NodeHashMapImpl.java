@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server;
 
+import java.util.function.BiConsumer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.member.server.tree.PathMap;
@@ -23,9 +24,15 @@ public final class NodeHashMapImpl implements NodeHashMap {
     private final AdHash digests = new AdHash();
     private final boolean digestEnabled = ZooKeeperServer.isDigestEnabled();
     private final DigestCalculator calculator;
+    private BiConsumer<String, DataNode> loaded = (_, _) -> {};
 
     public NodeHashMapImpl(DigestCalculator calculator) {
         this.calculator = calculator;
+    }
+
+    /** For the thread that loads a snapshot. It is told each znode once that is among its parent's children. */
+    public void afterEachPut(BiConsumer<String, DataNode> listener) {
+        loaded = listener;
     }
 
     @Override
@@ -37,6 +44,7 @@ public final class NodeHashMapImpl implements NodeHashMap {
     public DataNode put(String path, DataNode node) {
         DataNode replaced = putWithoutDigest(path, node);
         digests.addDigest(digest(path, node) - digest(path, replaced));
+        loaded.accept(path, node);
         return replaced;
     }
 

@@ -1,5 +1,7 @@
 package io.arkeeper.member.server.internals;
 
+import org.apache.jute.BinaryOutputArchive;
+import java.io.DataOutput;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
@@ -29,6 +31,7 @@ public final class ZooKeeperFields {
     private static final VarHandle RECORD = handle(Request.class, "request", RequestRecord.class);
     private static final VarHandle ANSWERS = handle(NIOServerCnxn.class, "outgoingBuffers", Queue.class);
     private static final VarHandle READY = handle(ioWorkRequest(), "cnxn", NIOServerCnxn.class);
+    private static final VarHandle OUTPUT = handle(BinaryOutputArchive.class, "out", DataOutput.class);
     private static final Field SERVER = finalField(ServerCnxn.class, "zkServer");
 
     private ZooKeeperFields() {}
@@ -63,6 +66,11 @@ public final class ZooKeeperFields {
     /** @param work that a selector has scheduled */
     public static NIOServerCnxn readyConnection(WorkRequest work) {
         return (NIOServerCnxn) READY.get(work);
+    }
+
+    /** The archive buffers nothing, so both can be written in turn. */
+    public static DataOutput output(BinaryOutputArchive archive) {
+        return (DataOutput) OUTPUT.get(archive);
     }
 
     /** The only field that the member writes. */

@@ -1,5 +1,6 @@
 package io.arkeeper.member.server.store;
 
+import org.apache.zookeeper.server.NodeHashMapImpl;
 import io.arkeeper.core.ZnodeCost;
 import io.arkeeper.core.report.LoadReport.LargeZnode;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
@@ -44,9 +45,15 @@ public class AccountedTree extends CountingTree {
     private final AtomicLong aclBytes = new AtomicLong();
     private final Map<Long, Long> closingBytes = new ConcurrentHashMap<>();
     private final Set<String> large = ConcurrentHashMap.newKeySet();
+    private long loadedBytes; // of paths and data, while a snapshot is read; otherwise 0
 
     public AccountedTree() {
-        countAll();
+        for (Map.Entry<String, DataNode> entry : ZooKeeperFields.nodes(this).entrySet()) {
+            if (!entry.getKey().equals("/")) { // the root also has the path ""
+                count(entry.getKey(), entry.getValue(), 1);
+            }
+        }
+        countAcls();
     }
 
     public SubtreeUsage subtrees() {
@@ -171,22 +178,39 @@ public class AccountedTree extends CountingTree {
         return stat;
     }
 
+    /** Counts each znode while it is read. A second pass would fetch them all from memory again. */
     @Override
     public void deserialize(InputArchive in, String tag) throws IOException {
-        super.deserialize(in, tag);
-        countAll();
-    }
-
-    private void countAll() {
+        NodeHashMapImpl nodes = (NodeHashMapImpl) ZooKeeperFields.nodes(this);
         znodeBytes.set(0);
         closingBytes.clear();
         large.clear();
         subtrees.keepOnly(List.of());
-        for (Map.Entry<String, DataNode> entry : ZooKeeperFields.nodes(this).entrySet()) {
-            if (!entry.getKey().equals("/")) { // the root also has the path ""
-                count(entry.getKey(), entry.getValue(), 1);
+        nodes.afterEachPut((path, node) -> {
+            count(path, node, 1);
+            loadedBytes += path.length() + dataBytes(node);
+            if (path.isEmpty()) {
+                loadedBytes += 1 + dataBytes(node); // the root also has the path "/"
+            } else if (path.indexOf('/') >= 0) {
+                childrenChanged(path, 1);
             }
+        });
+        try {
+            super.deserialize(in, tag);
+        } finally {
+            nodes.afterEachPut((_, _) -> {});
+            loadedBytes = 0;
         }
+        countAcls();
+    }
+
+    /** ZooKeeper asks at the end of {@link #deserialize}. */
+    @Override
+    public long approximateDataSize() {
+        return loadedBytes > 0 ? loadedBytes : super.approximateDataSize();
+    }
+
+    private void countAcls() {
         aclBytes.set(
                 ServerAccess.acls(this).stream().mapToLong(AccountedTree::cost).sum());
     }
@@ -207,6 +231,9 @@ public class AccountedTree extends CountingTree {
     private void childrenChanged(String child, int sign) {
         String path = child.substring(0, child.lastIndexOf('/'));
         DataNode parent = getNode(path);
+        if (parent == null) {
+            return; // ZooKeeper refuses such a snapshot
+        }
         if (parent.getChildren().size() == Math.max(sign, 0)) { // its first child has come, or its last one has gone
             znodeBytes.addAndGet((long) sign * ZnodeCost.PARENT);
         }

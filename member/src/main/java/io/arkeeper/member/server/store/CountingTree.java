@@ -1,5 +1,8 @@
 package io.arkeeper.member.server.store;
 
+import org.apache.jute.OutputArchive;
+import org.apache.jute.BinaryOutputArchive;
+import java.io.IOException;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
 import java.util.Optional;
 import org.apache.zookeeper.server.DataNode;
@@ -7,14 +10,23 @@ import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NodeHashMapImpl;
 
 /**
- * Answers {@code getAllChildrenNumber} from the stored bytes of the paths. ZooKeeper asks for the path of every znode as
- * a string, which {@link NodeHashMapImpl} would have to make, in the thread that answers all requests.
+ * Works on the stored bytes of the paths, for {@code getAllChildrenNumber} and for snapshots. ZooKeeper asks for the path of
+ * every znode as a string, which {@link NodeHashMapImpl} would have to make.
  */
 public class CountingTree extends DataTree {
 
     /** Looks up a znode by its path in UTF-8, without making a string. */
     public static Optional<DataNode> node(DataTree tree, byte[] path) {
         return ((NodeHashMapImpl) ZooKeeperFields.nodes(tree)).get(path);
+    }
+
+    @Override
+    public void serializeNodes(OutputArchive archive) throws IOException {
+        if (archive instanceof BinaryOutputArchive binary) {
+            new ZnodeWriter(path -> node(this, path), ZooKeeperFields.output(binary)).writeAll();
+        } else {
+            super.serializeNodes(archive);
+        }
     }
 
     @Override

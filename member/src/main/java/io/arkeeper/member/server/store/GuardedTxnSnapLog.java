@@ -1,5 +1,7 @@
 package io.arkeeper.member.server.store;
 
+import org.apache.zookeeper.common.AtomicFileOutputStream;
+import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.server.files.CheckedReplay;
 import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.LogStart;
@@ -126,7 +128,7 @@ public final class GuardedTxnSnapLog extends CheckedReplay {
             if (!sync && existed && DatabaseFiles.isSound(file)) {
                 return file; // ZooKeeper would overwrite it in place, and it may be the only one
             }
-            File saved = super.save(tree, sessions, sync);
+            File saved = sync ? saveSynced(tree, sessions, file) : super.save(tree, sessions, false);
             if (sync) { // a start would prefer these, which hold proposals that the leader has dropped
                 for (Path later : files().snapshotsAfter(tree.lastProcessedZxid)) {
                     Files.delete(later);
@@ -140,6 +142,12 @@ public final class GuardedTxnSnapLog extends CheckedReplay {
             failure = e;
             failed.accept(e);
             throw e;
+        }
+    }
+
+    private File saveSynced(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, File file) throws IOException {
+        try (Loop _ = WriteBack.of(Path.of(file + AtomicFileOutputStream.TMP_EXTENSION))) {
+            return super.save(tree, sessions, true);
         }
     }
 

@@ -75,6 +75,13 @@ public final class ChildNames extends AbstractSet<String> {
         return true;
     }
 
+    /** A copy of all children as they are stored, by name or by path. */
+    public synchronized List<byte[]> all() {
+        List<byte[]> all = new ArrayList<>(size);
+        blocks.forEach(all::addAll);
+        return all;
+    }
+
     /** The next children as they are stored, by name or by path. The given child need not be there. */
     public synchronized List<byte[]> after(byte[] child, int most) {
         List<byte[]> found = new ArrayList<>(Math.min(most, size));

@@ -112,10 +112,14 @@ public final class PathMap<V> {
         return segments.get((int) (hash >>> (Long.SIZE - SEGMENT_BITS)));
     }
 
-    /** At most three quarters full. No free slot lies between the slot of a path's hash and the path. */
+    /**
+     * At most three quarters full. No free slot lies between the slot of a path's hash and the path. It keeps the low half of
+     * each hash, because in a large tree each path that a search or a move reads must be fetched from memory.
+     */
     private final class Segment {
 
         private byte[][] paths;
+        private int[] hashes;
         private List<V> values;
         private int used;
 
@@ -128,7 +132,7 @@ public final class PathMap<V> {
         }
 
         synchronized Optional<V> put(byte[] path, long hash, V value) {
-            Optional<V> before = set(slotOf(path, hash), path, value);
+            Optional<V> before = set(slotOf(path, hash), path, (int) hash, value);
             if (before.isEmpty()) {
                 size.incrementAndGet();
                 if (++used > paths.length / 4 * 3) {
@@ -140,7 +144,7 @@ public final class PathMap<V> {
 
         synchronized Optional<V> remove(byte[] path, long hash) {
             int slot = slotOf(path, hash);
-            Optional<V> before = set(slot, null, null);
+            Optional<V> before = set(slot, null, 0, null);
             if (before.isPresent()) {
                 size.decrementAndGet();
                 used--;
@@ -180,7 +184,7 @@ public final class PathMap<V> {
         /** The slot with the path, or the free slot where it belongs. */
         private int slotOf(byte[] path, long hash) {
             int slot = wrap(hash);
-            while (paths[slot] != null && !Arrays.equals(paths[slot], path)) {
+            while (paths[slot] != null && (hashes[slot] != (int) hash || !Arrays.equals(paths[slot], path))) {
                 slot = wrap(slot + 1L);
             }
             return slot;
@@ -190,9 +194,9 @@ public final class PathMap<V> {
         private void closeGap(int freed) {
             int free = freed;
             for (int slot = wrap(free + 1L); paths[slot] != null; slot = wrap(slot + 1L)) {
-                if (wrap(slot - hash(paths[slot])) >= wrap((long) slot - free)) {
-                    set(free, paths[slot], values.get(slot));
-                    set(slot, null, null);
+                if (wrap((long) slot - hashes[slot]) >= wrap((long) slot - free)) {
+                    set(free, paths[slot], hashes[slot], values.get(slot));
+                    set(slot, null, 0, null);
                     free = slot;
                 }
             }
@@ -200,23 +204,26 @@ public final class PathMap<V> {
 
         private void grow() {
             byte[][] oldPaths = paths;
+            int[] oldHashes = hashes;
             List<V> oldValues = values;
             allocate(2 * oldPaths.length);
             for (int slot = 0; slot < oldPaths.length; slot++) {
                 byte[] path = oldPaths[slot];
                 if (path != null) {
-                    set(slotOf(path, hash(path)), path, oldValues.get(slot));
+                    set(slotOf(path, oldHashes[slot]), path, oldHashes[slot], oldValues.get(slot));
                 }
             }
         }
 
         private void allocate(int slots) {
             paths = new byte[slots][];
+            hashes = new int[slots];
             values = new ArrayList<>(Collections.nCopies(slots, null));
         }
 
-        private Optional<V> set(int slot, byte[] path, V value) {
+        private Optional<V> set(int slot, byte[] path, int hash, V value) {
             paths[slot] = path;
+            hashes[slot] = hash;
             return Optional.ofNullable(values.set(slot, value));
         }
 

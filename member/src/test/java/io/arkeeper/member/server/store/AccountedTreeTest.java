@@ -53,11 +53,12 @@ final class AccountedTreeTest {
         assertThat(tree.heapBytes()).isGreaterThan(empty).isEqualTo(loaded.heapBytes());
         assertThat(tree.closingBytes(7)).isPositive().isEqualTo(loaded.closingBytes(7));
         assertThat(tree.listingBytes("")).isPositive().isEqualTo(loaded.listingBytes(""));
+        assertThat(loaded.cachedApproximateDataSize()).isEqualTo(tree.approximateDataSize());
         assertThat(tree.storedBytes()).isBetween((long) snapshot.length, snapshot.length * 3L / 2);
     }
 
     @Test
-    void itNamesDataAndListsNearWhatClientsCanRead() throws KeeperException {
+    void itNamesDataAndListsNearWhatClientsCanRead() throws KeeperException, IOException {
         tree.createNode("/data", new byte[800_000], OPEN_ACL_UNSAFE, 0, -1, 1, 0);
         tree.createNode("/list", null, OPEN_ACL_UNSAFE, 0, -1, 1, 0);
         for (int i = 0; i < 838; i++) {
@@ -69,6 +70,10 @@ final class AccountedTreeTest {
         tree.createNode("/list/%0996d".formatted(838), null, OPEN_ACL_UNSAFE, 0, -1, 3, 0);
         assertThat(tree.largeZnodes(10))
                 .containsExactly(new LargeZnode("/data", 900_000, 0, 0), new LargeZnode("/list", 0, 839, 839_000));
+
+        AccountedTree loaded = new AccountedTree();
+        loaded.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(snapshot())), "tree");
+        assertThat(loaded.largeZnodes(10)).isEqualTo(tree.largeZnodes(10));
 
         tree.deleteNode("/data", 4);
         tree.deleteNode("/list/%0996d".formatted(0), 5);

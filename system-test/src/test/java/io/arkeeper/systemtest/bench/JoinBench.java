@@ -3,47 +3,53 @@ package io.arkeeper.systemtest.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.QuorumTimings;
-import io.arkeeper.systemtest.bench.JoinReport.Joined;
+import io.arkeeper.systemtest.bench.JoinReport.Turn;
+import io.arkeeper.systemtest.bench.LoadReport.Contender;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * How long two members take to join an ensemble of three with a given number of znodes of 1 KiB, and how much memory
- * that needs, while a client writes.
+ * How long two servers take to join an ensemble of three with a given number of znodes of 1 KiB, how much memory that
+ * needs, and how long one of them takes to restart, while a client writes. Members and plain servers take turns.
  */
 final class JoinBench {
 
+    private static final int TURNS = Integer.getInteger("bench.turns", 3);
     private static final int FROM = 3;
     private static final int TO = 5;
     private static final int SUBNET = 215;
     private static final int SMALL = 200_000; // znodes; up to this number, a heap of 1 GiB is enough
-    private static final Duration SESSION = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+    private final Contender contender;
+    private final Size size;
     private final Path work;
     private final Commands commands;
+    private final List<Server> servers = new ArrayList<>();
 
-    private JoinBench(Path home, Path work, Size size) {
+    private JoinBench(Contender contender, Size size, Path home, Path work) {
+        this.contender = contender;
+        this.size = size;
         this.work = work;
         this.commands = new Commands(home, work, TO, size.heap(), List.of("initTicks=" + size.initTicks()));
     }
 
     /**
-     * The number of znodes, and the heap of each member.
+     * The number of znodes, and the heap of each server.
      *
      * @param initTicks how long a joiner may take to load the leader's snapshot
      */
@@ -61,159 +67,135 @@ final class JoinBench {
     }
 
     static String report(Path home, Path work, List<String> given) throws Exception {
-        List<Size> sizes = given.stream().map(Size::of).toList();
         List<JoinReport.Size> found = new ArrayList<>();
-        for (Size size : sizes) {
-            JoinBench bench = new JoinBench(home, work.resolve("join"), size);
-            found.add(bench.run(size));
-            bench.commands.deleteData(); // a million znodes are gigabytes
+        for (Size size : given.stream().map(Size::of).toList()) {
+            found.add(new JoinReport.Size(
+                    size.znodes(),
+                    size.heap(),
+                    Turns.take(
+                            TURNS,
+                            List.of(Contender.values()),
+                            contender -> contender,
+                            contender -> new JoinBench(contender, size, home, work.resolve("join")).run())));
         }
         return new JoinReport(found).text();
     }
 
-    private static void fill(int znodes) throws Exception {
-        try (ZooKeeper client = connect()) {
-            Znodes.create(client, znodes, 1024);
-        }
-    }
-
-    private List<Server> startAll() throws IOException {
-        commands.wantServers(FROM);
-        List<Server> servers = new ArrayList<>();
-        for (int ordinal = 0; ordinal < FROM; ordinal++) {
-            servers.add(start(ordinal));
-        }
-        for (Server server : servers) {
-            server.millisUntilServing();
-        }
-        return servers;
-    }
-
-    private static void close(List<Server> servers) throws IOException {
-        for (Server server : servers) {
-            server.close();
-        }
-    }
-
-    private JoinReport.Size run(Size size) throws Exception {
-        List<Server> servers = startAll();
+    private Turn run() throws Exception {
         try {
-            fill(size.znodes());
-            try (SteadyLoad load = new SteadyLoad(JoinBench::connect, Duration.ZERO)) {
-                Server leader = leader(servers);
-                leader.forgetPeak();
-                commands.wantServers(TO);
-                for (int ordinal = FROM; ordinal < TO; ordinal++) {
-                    servers.add(start(ordinal));
-                }
-                List<Joined> joined = joined(servers.subList(FROM, TO));
-                JoinReport.Size found = new JoinReport.Size(
-                        size.znodes(),
-                        size.heap(),
-                        size.initTicks(),
-                        joined,
-                        leader.peakMebibytes(),
-                        snapshot(),
-                        load.stop());
-                System.out.println(found);
-                return found;
+            commands.wantServers(FROM);
+            start(0, FROM);
+            slowest(servers);
+            try (ZooKeeper client = connect()) {
+                Znodes.create(client, size.znodes(), 1024);
             }
+            return joinAndRestart();
         } finally {
-            close(servers);
+            for (Server server : servers) {
+                server.process().destroyForcibly().waitFor();
+            }
+            commands.deleteData(); // a million znodes are gigabytes
         }
     }
 
-    private static Server leader(List<Server> servers) throws IOException {
+    private Turn joinAndRestart() throws Exception {
+        try (SteadyLoad load = new SteadyLoad(JoinBench::connect, Duration.ZERO)) {
+            Server leader = leader();
+            leader.forgetPeak();
+            commands.wantServers(TO);
+            List<Server> joiners = start(FROM, TO);
+            double serving = slowest(joiners);
+            awaitVoters();
+            double voting = (System.nanoTime() - joiners.getFirst().startedNanos()) / 1e6;
+            double leaderMebibytes = leader.peakMebibytes();
+            double joinerMebibytes = Math.max(
+                    joiners.getFirst().peakMebibytes(), joiners.getLast().peakMebibytes());
+
+            joiners.getLast().close();
+            double restart = slowest(start(TO - 1, TO));
+            return new Turn(serving, voting, restart, joinerMebibytes, leaderMebibytes, load.stop());
+        }
+    }
+
+    private Server leader() throws IOException {
         return servers.stream()
                 .filter(server -> server.srvr().contains("Mode: leader"))
                 .findFirst()
-                .orElseThrow(() -> new IOException("no member leads"));
+                .orElseThrow(() -> new IOException("no server leads"));
     }
 
-    private static List<Joined> joined(List<Server> servers) throws Exception {
+    /** Milliseconds from its start until the slowest serves. */
+    private static double slowest(List<Server> started) throws Exception {
         try (ExecutorService waiting = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Double>> serving = new ArrayList<>();
-            for (Server server : servers) {
-                serving.add(waiting.submit(() -> server.millisUntilServing(TIMEOUT)));
+            double slowest = 0;
+            for (Future<Double> each : waiting.invokeAll(started.stream()
+                    .<Callable<Double>>map(server -> () -> server.millisUntilServing(TIMEOUT))
+                    .toList())) {
+                slowest = Math.max(slowest, each.get());
             }
-            double[] voting = untilVoting(servers);
-
-            List<Joined> joined = new ArrayList<>();
-            for (int i = 0; i < servers.size(); i++) {
-                joined.add(new Joined(
-                        "zk-" + (FROM + i),
-                        serving.get(i).get(),
-                        voting[i],
-                        servers.get(i).peakMebibytes()));
-            }
-            return joined;
+            return slowest;
         }
     }
 
-    private Server start(int ordinal) throws IOException {
-        return Server.start(
-                commands.member(SUBNET, ordinal),
-                Commands.address(SUBNET, ordinal),
-                work.resolve("member-%d.log".formatted(ordinal)));
+    private List<Server> start(int from, int to) throws IOException {
+        List<Server> started = new ArrayList<>();
+        for (int ordinal = from; ordinal < to; ordinal++) {
+            started.add(Server.start(
+                    contender == Contender.PLAIN ? plain(ordinal) : commands.member(SUBNET, ordinal),
+                    Commands.address(SUBNET, ordinal),
+                    work.resolve("%d.log".formatted(servers.size()))));
+            servers.add(started.getLast());
+        }
+        return started;
+    }
+
+    /** As ZooKeeper's manual says, a joiner starts with the ensemble's servers and itself. */
+    private ProcessBuilder plain(int ordinal) throws IOException {
+        return new Commands(commands.home(), work, FROM, size.heap())
+                .plain(
+                        Commands.addresses(SUBNET),
+                        ordinal,
+                        Optional.empty(),
+                        "skipACL=yes\ninitLimit=%d\n%s\n"
+                                .formatted(size.initTicks(), ordinal < FROM ? "" : line(ordinal, "observer")));
+    }
+
+    private static String line(int ordinal, String role) {
+        return "server.%d=%2$s:2888:3888:%3$s;%2$s:2181"
+                .formatted(ordinal + 1, Commands.address(SUBNET, ordinal), role);
+    }
+
+    private static String firstServers() {
+        return IntStream.range(0, FROM)
+                .mapToObj(ordinal -> Commands.address(SUBNET, ordinal) + ":" + Members.CLIENTS)
+                .collect(Collectors.joining(","));
     }
 
     private static ZooKeeper connect() throws IOException, InterruptedException {
-        String servers = String.join(
-                ",",
-                IntStream.range(0, FROM)
-                        .mapToObj(ordinal -> Commands.address(SUBNET, ordinal) + ":2181")
-                        .toList());
-        CountDownLatch connected = new CountDownLatch(1);
-        ZooKeeper client = new ZooKeeper(servers, Math.toIntExact(SESSION.toMillis()), event -> connected.countDown());
-        if (!connected.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-            client.close();
-            throw new IOException("no session with any of the members");
-        }
-        return client;
+        return Members.connect(firstServers(), new ZKClientConfig());
     }
 
-    /** The largest snapshot on the last joiner's disk, in MiB: the one that it received from the leader. */
-    private double snapshot() throws IOException {
-        try (Stream<Path> files = Files.walk(work.resolve("m" + (TO - 1)))) {
-            return files.filter(file -> file.getFileName().toString().startsWith("snapshot."))
-                    .mapToDouble(file -> (double) file.toFile().length() / (1 << 20))
-                    .max()
-                    .orElse(0);
-        }
-    }
-
-    /** Milliseconds from the start of each until it is a voter in the committed configuration. */
-    private static double[] untilVoting(List<Server> joined) throws Exception {
-        double[] voting = new double[joined.size()];
+    /** Members change the configuration themselves. */
+    private void awaitVoters() throws Exception {
+        List<String> joining =
+                IntStream.range(FROM, TO).mapToObj(each -> line(each, "participant")).toList();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        try (ZooKeeper client = connect()) {
-            while (Arrays.stream(voting).anyMatch(time -> time == 0)) {
-                String config = config(client);
-                long now = System.nanoTime();
-                for (int i = 0; i < voting.length; i++) {
-                    if (voting[i] == 0 && isVoter(config, FROM + i + 1)) {
-                        voting[i] = (now - joined.get(i).startedNanos()) / 1e6;
+        try (ZooKeeperAdmin client = new ZooKeeperAdmin(firstServers(), 30_000, _ -> {})) {
+            while (System.nanoTime() < deadline) {
+                try {
+                    if (contender == Contender.PLAIN) {
+                        client.reconfigure(joining, null, null, -1, null);
                     }
-                }
-                if (now > deadline) {
-                    throw new IOException("not all vote: " + config);
+                    String config = new String(client.getConfig(false, null), UTF_8);
+                    if (config.lines().filter(line -> line.contains(":participant")).count() == TO) {
+                        return;
+                    }
+                } catch (KeeperException e) {
+                    System.out.println("asks again after " + e.code());
                 }
                 Server.pause();
             }
         }
-        return voting;
-    }
-
-    private static String config(ZooKeeper client) throws KeeperException, InterruptedException {
-        try {
-            return new String(client.getConfig(false, null), UTF_8);
-        } catch (KeeperException.ConnectionLossException e) {
-            return ""; // asked again
-        }
-    }
-
-    private static boolean isVoter(String config, int id) {
-        return config.lines()
-                .anyMatch(line -> line.startsWith("server.%d=".formatted(id)) && line.contains(":participant"));
+        throw new IOException("not all vote");
     }
 }

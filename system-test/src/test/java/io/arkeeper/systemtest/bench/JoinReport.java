@@ -1,59 +1,91 @@
 package io.arkeeper.systemtest.bench;
 
+import io.arkeeper.systemtest.bench.LoadReport.Contender;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The results of {@code make bench-join}: how long members take to join, by the amount of data. */
+/** The results of {@code make bench-join}: how long servers take to join and to restart, by the amount of data. */
 record JoinReport(List<Size> sizes) {
 
     /** The results for one number of znodes. */
-    record Size(
-            int znodes,
-            String heap,
-            int initTicks,
-            List<Joined> joined,
+    record Size(int znodes, String heap, Map<Contender, List<Turn>> turns) {}
+
+    /** Times are milliseconds from the start of a process, and memory is the peak until all vote. */
+    record Turn(
+            double serving,
+            double voting,
+            double restart,
+            double joinerMebibytes,
             double leaderMebibytes,
-            double snapshotMebibytes,
             SteadyLoad.Outcome load) {}
 
-    /**
-     * A member that has joined; times are milliseconds from the start of its process.
-     *
-     * @param mebibytes its peak memory, from its start until all vote
-     */
-    record Joined(String member, double serving, double voting, double mebibytes) {}
-
-    /** For docs/measurements.md. Of the members that join together, the slower and the larger one counts. */
+    /** For docs/measurements.md. Of the servers that join together, the slower and the larger one counts. */
     String text() {
         return """
-                Three members hold znodes of 1 KiB, and one client writes all the time. Two more start at once with empty volumes. Times
-                count from the start of their processes, until both serve and until both vote. Memory is the most that was resident.
-                A write failed if it was refused or not acknowledged within a minute.
+                Three servers hold znodes of 1 KiB, and one client writes all the time. Two more start at once with empty volumes;
+                plain servers are added with `reconfig` as soon as both serve. Then one of the two restarts. Times count from the start
+                of the process. Memory is the most that was resident. A write failed if it was refused or not acknowledged within a
+                minute. Medians of %d turns, each with new ensembles; the last two rows of each size cover all turns.
 
-                | znodes | `heap` | snapshot | both serve | both vote | memory of each | leader's memory | failed writes | longest time between two writes |
-                |---|---|---|---|---|---|---|---|---|
+                | | plain ZooKeeper | Arkeeper | ratio |
+                |---|---|---|---|
                 %s
-                """.formatted(sizes.stream().map(JoinReport::row).collect(Collectors.joining("\n")));
+                """.formatted(
+                        sizes.getFirst().turns().get(Contender.PLAIN).size(),
+                        sizes.stream().map(JoinReport::rows).collect(Collectors.joining("\n")));
     }
 
-    private static String row(Size size) {
+    private static String rows(Size size) {
+        String znodes = String.format(Locale.ROOT, "%,d znodes", size.znodes());
+        return String.join(
+                "\n",
+                "| **%s, heap %s** | | | |".formatted(znodes, size.heap()),
+                medians(size, znodes + ": both serve", "%.1f s", turn -> turn.serving() / 1_000),
+                medians(size, znodes + ": both vote", "%.1f s", turn -> turn.voting() / 1_000),
+                medians(size, znodes + ": one restarts", "%.1f s", turn -> turn.restart() / 1_000),
+                medians(size, "memory of a joiner", "%.0f MiB", Turn::joinerMebibytes),
+                medians(size, "memory of the leader", "%.0f MiB", Turn::leaderMebibytes),
+                String.format(
+                        Locale.ROOT,
+                        "| %s: longest time between two writes | %.0f ms | %.0f ms | |",
+                        znodes,
+                        longestGap(size, Contender.PLAIN),
+                        longestGap(size, Contender.ARKEEPER)),
+                "| failed writes | %d | %d | |"
+                        .formatted(failed(size, Contender.PLAIN), failed(size, Contender.ARKEEPER)));
+    }
+
+    /** The ratio is the median of the turns' ratios. */
+    private static String medians(Size size, String what, String unit, ToDoubleFunction<Turn> figure) {
+        List<Turn> plain = size.turns().get(Contender.PLAIN);
+        List<Turn> own = size.turns().get(Contender.ARKEEPER);
+        Figures ratios = Figures.of(
+                IntStream.range(0, own.size()).boxed().toList(),
+                turn -> figure.applyAsDouble(own.get(turn)) / figure.applyAsDouble(plain.get(turn)));
         return String.format(
                 Locale.ROOT,
-                "| %,d | %s | %.0f MiB | %.1f s | %.1f s | %.0f MiB | %.0f MiB | %s | %.0f ms |",
-                size.znodes(),
-                size.heap(),
-                size.snapshotMebibytes(),
-                most(size, Joined::serving) / 1_000,
-                most(size, Joined::voting) / 1_000,
-                most(size, Joined::mebibytes),
-                size.leaderMebibytes(),
-                size.load().failures(),
-                size.load().longestGap().millis());
+                "| %s | " + unit + " | " + unit + " | %.2f |",
+                what,
+                Figures.of(plain, figure).median(),
+                Figures.of(own, figure).median(),
+                ratios.median());
     }
 
-    private static double most(Size size, ToDoubleFunction<Joined> figure) {
-        return size.joined().stream().mapToDouble(figure).max().orElseThrow();
+    private static double longestGap(Size size, Contender contender) {
+        return Figures.of(
+                        size.turns().get(contender),
+                        turn -> turn.load().longestGap().millis())
+                .worst();
+    }
+
+    private static int failed(Size size, Contender contender) {
+        return size.turns().get(contender).stream()
+                .flatMap(turn -> turn.load().failed().values().stream())
+                .mapToInt(Integer::intValue)
+                .sum();
     }
 }

@@ -48,23 +48,7 @@ final class SteadyLoad implements AutoCloseable {
      * @param failed by reason
      * @param longestGap between two acknowledged ones
      */
-    record Outcome(int acknowledged, int repeated, Map<Code, Integer> failed, Gap longestGap) {
-
-        /** {@code 0}, or {@code 3 (SESSIONEXPIRED 1, NOAUTH 2)}. */
-        String failures() {
-            int all = failed.values().stream().mapToInt(Integer::intValue).sum();
-            return all == 0
-                    ? "0"
-                    : "%d (%s)"
-                            .formatted(
-                                    all,
-                                    String.join(
-                                            ", ",
-                                            failed.entrySet().stream()
-                                                    .map(of -> of.getKey() + " " + of.getValue())
-                                                    .toList()));
-        }
-    }
+    record Outcome(int acknowledged, int repeated, Map<Code, Integer> failed, Gap longestGap) {}
 
     private final Sessions sessions;
     private final long pauseNanos;

@@ -144,7 +144,7 @@ final class HeldConnectionsST {
     }
 
     @Test
-    void withoutALeaderNothingIsAnswered_thenAllInOrder_andAWriteInProgressClosesItsConnection() throws Exception {
+    void withoutALeaderNothingIsAnswered_thenAllInOrder_alsoAWriteThatTheLeaderNeverGot() throws Exception {
         start(THREE);
         String leader = ensemble.leader();
         String member = others(leader).getFirst();
@@ -154,9 +154,11 @@ final class HeldConnectionsST {
         awaitHolding();
         ensemble.pods().pause(leader);
         ensemble.pods().pause(third);
-        writing.create(1, "/unknown");
+        writing.create(1, "/lost");
+        writing.getData(2, "/lost");
 
-        assertThat(writing.read()).isEqualTo("closed");
+        await().pollInterval(Duration.ofMillis(20))
+                .until(() -> MetricsPage.of(ensemble.pods().address(member)).sum("arkeeper_holds_connections") == 0);
         waiting.ping();
         waiting.exists(1, "/later");
         waiting.create(2, "/later");
@@ -167,7 +169,50 @@ final class HeldConnectionsST {
 
         assertThat(List.of(waiting.read(), waiting.read(), waiting.read(), waiting.read(), waiting.read()))
                 .containsExactly("-2 OK", "1 NONODE", "-1 OK", "2 OK", "3 OK");
-        assertThat(ended(member, "unanswered_request")).isOne();
+        assertThat(List.of(writing.read(), writing.read())).containsExactly("1 OK", "2 OK");
+        writing.getData(3, "/lost");
+        assertThat(writing.read()).as("and no second answer").isEqualTo("3 OK");
+        assertThat(MetricsPage.of(ensemble.pods().address(member)).sum("outstanding_requests"))
+                .isZero();
+    }
+
+    @Test
+    void aWriteThatWasCommittedWithoutItsMemberIsNotRepeated() throws Exception {
+        NamespaceNetwork network = startInNetwork(3, "{}");
+        String leader = ensemble.leader();
+        String member = others(leader).getFirst();
+        IdleWatcher watcher = open(new IdleWatcher(ensemble.clientsOf(others(leader).getLast())));
+        SessionSocket writing = open(new SessionSocket(ensemble.clientsOf(member)));
+        SessionSocket reading = open(new SessionSocket(ensemble.clientsOf(member)));
+        awaitHolding();
+        ensemble.pods().automaticRestarts(false);
+
+        ensemble.pods().pause(leader);
+        writing.create(1, IdleWatcher.ROOT);
+        reading.ask("/");
+        reading.ask("/"); // one thread has forwarded the write and passed on these reads
+        network.cut(Link.between(ordinal(member), ordinal(leader)));
+        ensemble.pods().resume(leader);
+        watcher.awaitSeen(CREATED);
+        ensemble.pods().kill(leader);
+
+        assertThat(writing.read()).as("a repetition gets NODEEXISTS").isEqualTo("closed");
+    }
+
+    @Test
+    void aWriteThatMayStillReachTheSameLeaderIsNotRepeated() throws Exception {
+        NamespaceNetwork network = startInNetwork(3, "{}");
+        String leader = ensemble.leader();
+        String member = others(leader).getFirst();
+        SessionSocket writing = open(new SessionSocket(ensemble.clientsOf(member)));
+        awaitHolding();
+
+        network.cut(Link.between(ordinal(member), ordinal(leader)));
+        writing.create(1, "/under-way");
+        awaitElection(member);
+        network.restore();
+
+        assertThat(writing.read()).isEqualTo("closed");
     }
 
     @Test

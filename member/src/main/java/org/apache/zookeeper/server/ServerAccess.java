@@ -23,6 +23,11 @@ public final class ServerAccess {
         return connection.zkServer;
     }
 
+    /** As in ZooKeeper, {@code null} before the server has started. */
+    public static RequestProcessor firstProcessor(ZooKeeperServer server) {
+        return server.firstProcessor;
+    }
+
     /** In milliseconds. */
     public static int sessionTimeout(ServerCnxn connection) {
         return connection.getSessionTimeout();

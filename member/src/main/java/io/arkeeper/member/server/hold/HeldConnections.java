@@ -41,7 +41,9 @@ import org.slf4j.LoggerFactory;
  * <p><b>Invariants.</b> {@code docs/design/elections.md} gives their reasons.
  *
  * <ul>
- *   <li>Only a connection with a session and without an unanswered request stays held.
+ *   <li>Only a connection with a session stays held.
+ *   <li>An unanswered request is repeated only if it has had no effect and can have none: the former server has ended, and
+ *       for a change, a later epoch has begun without it. Otherwise its connection closes.
  *   <li>A connection continues only in the very next epoch, after that epoch's leader has confirmed its session, and only on
  *       the tree that has its watches.
  *   <li>Each hold ends exactly once, with one {@link Outcome}, and no later than its {@link HoldLimit} allows.
@@ -50,7 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class HeldConnections {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeldConnections.class);
-    private static final Duration MAX_WAIT_FOR_READS = Duration.ofMillis(100);
+    private static final Duration MAX_WAIT_FOR_FORWARDER = Duration.ofMillis(100);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** How a hold ends. */
@@ -67,8 +69,8 @@ public final class HeldConnections {
         }
     }
 
-    /** @param epoch in which the connection was last served */
-    private record Held(long epoch, long untilNanos) {}
+    /** The connection was last served by this server, in this epoch. */
+    private record Held(ZooKeeperServer server, long epoch, long untilNanos) {}
 
     private record Serving(Term term, long epoch) {}
 
@@ -96,20 +98,11 @@ public final class HeldConnections {
         if (closeOverdue() && !begun.isEmpty()) {
             Thread.ofPlatform().daemon().name("held-connections").start(this::closeInTime);
         }
-        long end = System.nanoTime() + MAX_WAIT_FOR_READS.toNanos();
-        while (begun.stream().anyMatch(HeldConnections::awaitsRead) && System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-        }
-        closeIf(connection -> !connection.isAnswered(), Outcome.UNANSWERED_REQUEST);
     }
 
     /** Whether connections would be held if the term ended now. */
     public boolean canHold() {
         return serving.filter(now -> now.term().ledNanos().isPresent()).isPresent();
-    }
-
-    private static boolean awaitsRead(HoldableConnection connection) {
-        return connection.isInSession() && !connection.isAnswered() && !connection.awaitsLeader();
     }
 
     private synchronized List<HoldableConnection> begin() {
@@ -144,9 +137,11 @@ public final class HeldConnections {
 
     /** Called after each transaction, whether it came from the leader or from the log. */
     public void committed(TxnHeader transaction) {
-        SessionMoves.destination(transaction).ifPresent(member -> connectionOf(transaction.getClientId())
-                .ifPresent(connection ->
-                        connection.sessionMoved(member != rules.peer().getMyId())));
+        connectionOf(transaction.getClientId()).ifPresent(connection -> {
+            connection.applied(transaction.getCxid());
+            SessionMoves.destination(transaction)
+                    .ifPresent(member -> connection.sessionMoved(member != rules.peer().getMyId()));
+        });
     }
 
     private void holdAll(List<HoldableConnection> connections, Serving ended) {
@@ -159,7 +154,8 @@ public final class HeldConnections {
             int first = database.getSessionWithTimeOuts().getOrDefault(connection.session(), Integer.MAX_VALUE);
             Duration timeout = Duration.ofMillis(Math.min(first, connection.sessionTimeout()));
             connection.hold(meanwhile);
-            held.put(connection, new Held(ended.epoch(), limit.deadlineNanos(connection.touchedNanos(), timeout)));
+            long until = limit.deadlineNanos(connection.touchedNanos(), timeout);
+            held.put(connection, new Held(ended.term().server(), ended.epoch(), until));
         }
     }
 
@@ -172,6 +168,7 @@ public final class HeldConnections {
     /** Whether connections are still held. */
     private synchronized boolean closeOverdue() {
         closeIf(connection -> !connection.isInSession(), Outcome.CLOSED);
+        closeIf(HoldableConnection::hasLostAnswer, Outcome.UNANSWERED_REQUEST);
         closeIf(connection -> System.nanoTime() - held.get(connection).untilNanos() >= 0, Outcome.TIMED_OUT);
         return !held.isEmpty();
     }
@@ -181,9 +178,32 @@ public final class HeldConnections {
      * log to the tree next, and two threads could apply a transaction, and fire its watches, twice.
      */
     public void awaitEndOf(ZooKeeperServer former) {
-        if (closeOverdue() && !ApplyThread.endsWithin(former, HoldLimit.MAX_HOLD)) {
-            closeIf(_ -> true, Outcome.TIMED_OUT);
+        if (!closeOverdue()) {
+            return;
         }
+        if (!endsWithin(QuorumAccess.commitProcessor(former), HoldLimit.MAX_HOLD)) {
+            closeIf(_ -> true, Outcome.TIMED_OUT);
+        } else if (endsWithin(QuorumAccess.forwarder(former), MAX_WAIT_FOR_FORWARDER)) { // it would call the next leader
+            ended(former);
+        }
+    }
+
+    /** ZooKeeper's shutdown tells a thread to end, and does not wait for it. */
+    private static boolean endsWithin(Optional<? extends Thread> thread, Duration time) {
+        try {
+            return thread.isEmpty() || thread.get().join(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private synchronized void ended(ZooKeeperServer former) {
+        held.forEach((connection, since) -> {
+            if (since.server().equals(former)) {
+                connection.formerServerEnded();
+            }
+        });
     }
 
     /** The tree is replaced, and its watches are lost. */
@@ -197,7 +217,11 @@ public final class HeldConnections {
         serving = Optional.of(now);
         // A leader in between may have moved sessions without recording it.
         closeIf(connection -> epoch > held.get(connection).epoch() + 1, Outcome.NOT_CONFIRMED);
-        if (!held.isEmpty()) { // the moves of former terms must be applied first
+        // The same leader may still have the request.
+        closeIf(
+                connection -> epoch == held.get(connection).epoch() && connection.awaitsLeader(),
+                Outcome.UNANSWERED_REQUEST);
+        if (!held.isEmpty()) { // the moves and changes of former terms must be applied first
             QuorumAccess.commitProcessor(term.server())
                     .orElseThrow()
                     .commit(AppliedRequest.barrier(() ->
@@ -226,6 +250,7 @@ public final class HeldConnections {
         }
         closeOverdue();
         closeIf(connection -> !confirmed.contains(connection.session()), Outcome.NOT_CONFIRMED);
+        closeIf(connection -> !connection.canRepeat(), Outcome.UNANSWERED_REQUEST);
         for (HoldableConnection connection : held.keySet()) {
             try {
                 connection.touched(askedNanos);

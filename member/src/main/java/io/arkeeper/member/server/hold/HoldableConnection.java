@@ -1,5 +1,6 @@
 package io.arkeeper.member.server.hold;
 
+import org.apache.zookeeper.proto.ReplyHeader;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
 import io.arkeeper.member.server.requests.ReadableRequests;
 import io.netty.util.AttributeKey;
@@ -40,8 +41,6 @@ public final class HoldableConnection {
         HoldableConnection holdable();
     }
 
-    private record Packet(RequestHeader header, RequestRecord request) {}
-
     private record Hold(WaitingServer server, List<Packet> requests, List<Runnable> output) {}
 
     private final ServerCnxn connection;
@@ -51,9 +50,8 @@ public final class HoldableConnection {
     private boolean inSession;
     private boolean movedAway;
     private long touchedNanos = System.nanoTime(); // the leader touches a session before it lets a connection begin it
-    private long asked;
-    private long answered;
-    private long lastForLeader; // the number of the last request that only a leader can answer
+    private final UnansweredRequests unanswered = new UnansweredRequests();
+    private boolean hasLastAnswer; // of the server that it had before this hold
 
     public HoldableConnection(ServerCnxn connection) {
         this.connection = connection;
@@ -72,7 +70,6 @@ public final class HoldableConnection {
     /** A server calls this before it answers a valid request for a session. */
     public synchronized void beginsSession() {
         inSession = true;
-        asked++;
     }
 
     /** A server calls this for each request, and processes it only if this is true. */
@@ -80,10 +77,7 @@ public final class HoldableConnection {
         if (keepsRequest(header, request)) {
             return false;
         }
-        asked++;
-        if (needsLeader(header.getType())) {
-            lastForLeader = asked;
-        }
+        unanswered.add(new Packet(header, request));
         return true;
     }
 
@@ -115,7 +109,7 @@ public final class HoldableConnection {
      */
     public synchronized boolean keepsOutput(int xid, Runnable send) {
         if (xid != ClientCnxn.NOTIFICATION_XID) {
-            answered++;
+            unanswered.answered(xid);
         }
         hold.ifPresent(held -> held.output().add(send));
         return hold.isPresent();
@@ -160,31 +154,59 @@ public final class HoldableConnection {
 
     /** Whether each request that a server has got is answered. */
     public synchronized boolean isAnswered() {
-        return answered == asked;
+        return unanswered.isEmpty();
     }
 
     /** Whether a request is unanswered whose outcome only a leader knows. */
     synchronized boolean awaitsLeader() {
-        return answered < lastForLeader;
+        return unanswered.needLeader();
+    }
+
+    /** The tree has got a transaction of its session. */
+    synchronized void applied(int xid) {
+        unanswered.applied(xid);
+    }
+
+    /** Whether an unanswered request may have had an effect. Only its server could have answered it. */
+    synchronized boolean hasLostAnswer() {
+        return !unanswered.areRepeatable();
+    }
+
+    /** The former server passes on no request and no answer any more. */
+    synchronized void formerServerEnded() {
+        hasLastAnswer = true;
+    }
+
+    /** Whether the next server can get each unanswered request, if no leader of the past has committed it. */
+    synchronized boolean canRepeat() {
+        return unanswered.isEmpty() || (hasLastAnswer && unanswered.areRepeatable());
     }
 
     /** From now on no server gets a request of it, and the client gets nothing. */
     synchronized void hold(WaitingServer meanwhile) {
+        hasLastAnswer = false;
         hold = Optional.of(new Hold(meanwhile, new ArrayList<>(), new ArrayList<>()));
         // The connection's MBean refers to the server of its term, and would keep that server's caches in the heap.
         port(ServerAccess.server(connection)).ifPresent(port -> port.unregisterConnection(connection));
         ZooKeeperFields.setServer(connection, meanwhile);
     }
 
-    /** Sends what has waited, and passes the waiting requests to the server, before any later ones. */
+    /** Sends what has waited, and passes the unanswered and the waiting requests to the server, before any later ones. */
     synchronized void resume(ZooKeeperServer server) throws IOException {
         Hold ended = hold.orElseThrow();
+        List<Packet> requests = new ArrayList<>();
+        for (Packet lost : unanswered.removeAll()) {
+            connection.decrOutstandingAndCheckThrottle(new ReplyHeader(lost.header().getXid(), 0, 0));
+            // The former server has parsed it, and may have changed the result.
+            requests.add(new Packet(lost.header(), RequestRecord.fromBytes(lost.request().readBytes())));
+        }
+        requests.addAll(ended.requests());
         hold = Optional.empty();
         ZooKeeperFields.setServer(connection, server);
         port(server).ifPresent(this::register);
         ended.output().forEach(Runnable::run);
         ServerAccess.resumeReading(connection); // first, because the server may disable it again
-        for (Packet waiting : ended.requests()) {
+        for (Packet waiting : requests) {
             server.processPacket(connection, waiting.header(), waiting.request());
         }
     }
@@ -193,6 +215,7 @@ public final class HoldableConnection {
     void close() {
         connection.close(DisconnectReason.SERVER_SHUTDOWN);
         synchronized (this) { // frees the memory, because ZooKeeper keeps references to closed connections
+            unanswered.removeAll();
             hold = hold.map(held -> new Hold(held.server(), new ArrayList<>(), new ArrayList<>()));
         }
     }

@@ -44,17 +44,6 @@ public final class ApplyThread {
         }
     }
 
-    /** ZooKeeper's shutdown tells the thread to end, and does not wait for it. */
-    public static boolean endsWithin(ZooKeeperServer server, Duration time) {
-        try {
-            Optional<CommitProcessor> thread = QuorumAccess.commitProcessor(server);
-            return thread.isEmpty() || thread.get().join(time);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
     private static boolean isRunningAfterLock(ZooKeeperServer server) {
         synchronized (server) {
             return server.isRunning();

@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
+import org.apache.zookeeper.server.ServerAccess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Map;
@@ -51,6 +52,14 @@ public final class QuorumAccess {
                     case LearnerZooKeeperServer learner -> learner.commitProcessor;
                     default -> null;
                 });
+    }
+
+    /** The thread that passes changes to the peer's leader, whichever that is by then. Empty before the server has started. */
+    public static Optional<Thread> forwarder(ZooKeeperServer server) {
+        return Optional.ofNullable(
+                server instanceof LeaderZooKeeperServer leader
+                        ? leader.prepRequestProcessor
+                        : (Thread) ServerAccess.firstProcessor(server));
     }
 
     public static boolean isStopped(CommitProcessor processor) {

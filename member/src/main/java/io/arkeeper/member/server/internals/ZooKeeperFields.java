@@ -1,5 +1,6 @@
 package io.arkeeper.member.server.internals;
 
+import java.io.OutputStream;
 import org.apache.jute.BinaryOutputArchive;
 import java.io.DataOutput;
 import java.lang.invoke.MethodHandles;
@@ -68,9 +69,9 @@ public final class ZooKeeperFields {
         return (NIOServerCnxn) READY.get(work);
     }
 
-    /** The archive buffers nothing, so both can be written in turn. */
-    public static DataOutput output(BinaryOutputArchive archive) {
-        return (DataOutput) OUTPUT.get(archive);
+    /** The archive buffers nothing, so both can be written in turn. ZooKeeper writes snapshots only to streams. */
+    public static OutputStream output(BinaryOutputArchive archive) {
+        return (OutputStream) OUTPUT.get(archive);
     }
 
     /** The only field that the member writes. */

@@ -22,11 +22,7 @@ public class CountingTree extends DataTree {
 
     @Override
     public void serializeNodes(OutputArchive archive) throws IOException {
-        if (archive instanceof BinaryOutputArchive binary) {
-            new ZnodeWriter(path -> node(this, path), ZooKeeperFields.output(binary)).writeAll();
-        } else {
-            super.serializeNodes(archive);
-        }
+        new ZnodeWriter(path -> node(this, path), ZooKeeperFields.output((BinaryOutputArchive) archive)).writeAll();
     }
 
     @Override

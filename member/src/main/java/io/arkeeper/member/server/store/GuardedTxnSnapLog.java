@@ -1,7 +1,5 @@
 package io.arkeeper.member.server.store;
 
-import org.apache.zookeeper.common.AtomicFileOutputStream;
-import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.server.files.CheckedReplay;
 import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.LogStart;
@@ -128,7 +126,7 @@ public final class GuardedTxnSnapLog extends CheckedReplay {
             if (!sync && existed && DatabaseFiles.isSound(file)) {
                 return file; // ZooKeeper would overwrite it in place, and it may be the only one
             }
-            File saved = sync ? saveSynced(tree, sessions, file) : super.save(tree, sessions, false);
+            File saved = super.save(tree, sessions, sync);
             if (sync) { // a start would prefer these, which hold proposals that the leader has dropped
                 for (Path later : files().snapshotsAfter(tree.lastProcessedZxid)) {
                     Files.delete(later);
@@ -142,12 +140,6 @@ public final class GuardedTxnSnapLog extends CheckedReplay {
             failure = e;
             failed.accept(e);
             throw e;
-        }
-    }
-
-    private File saveSynced(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, File file) throws IOException {
-        try (Loop _ = WriteBack.of(Path.of(file + AtomicFileOutputStream.TMP_EXTENSION))) {
-            return super.save(tree, sessions, true);
         }
     }
 

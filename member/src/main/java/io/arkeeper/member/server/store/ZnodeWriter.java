@@ -2,7 +2,7 @@ package io.arkeeper.member.server.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.DataOutput;
+import java.io.OutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -27,13 +27,13 @@ final class ZnodeWriter {
     private record Parent(byte[] path, Iterator<byte[]> children) {}
 
     private final Function<byte[], Optional<DataNode>> nodes;
-    private final DataOutput out;
+    private final OutputStream out;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     private final ByteBuffer fields = ByteBuffer.allocate(DataNode.FIELD_BYTES);
     private final Deque<Parent> parents = new ArrayDeque<>();
 
     /** @param nodes finds a znode by its path in UTF-8 */
-    ZnodeWriter(Function<byte[], Optional<DataNode>> nodes, DataOutput out) {
+    ZnodeWriter(Function<byte[], Optional<DataNode>> nodes, OutputStream out) {
         this.nodes = nodes;
         this.out = out;
     }

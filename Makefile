@@ -80,7 +80,7 @@ bench-flood: ## Measure a quiet client beside a flood of requests, beside plain 
 bench-watches: ## Measure the delivery and the heap of watches, beside plain ZooKeeper
 	@scripts/bench watches
 
-bench-join: ## Measure how members join 10^4, 10^5 and 10^6 znodes
+bench-join: ## Measure joins and restarts with 10^5 and 10^6 znodes, beside plain ZooKeeper
 	@scripts/bench join
 
 bench-adopt: ## Measure the gap, time and memory of `adopt`, up to 10^6 znodes

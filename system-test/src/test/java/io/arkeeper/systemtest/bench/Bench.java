@@ -22,7 +22,7 @@ public record Bench(List<String> given) {
                     case "load" -> LoadBench.report(member, work, bench.number(0, 15));
                     case "flood" -> FloodBench.report(member, work, bench.number(0, 9));
                     case "watches" -> WatchesBench.report(member, work, bench.number(0, 51));
-                    case "join" -> JoinBench.report(member, work, bench.or("10000", "100000", "1000000"));
+                    case "join" -> JoinBench.report(member, work, bench.or("100000", "1000000"));
                     case "adopt" -> AdoptBench.report(member, work, bench.or("1000", "100000", "1000000"));
                     case "backup" -> BackupBench.report(member, work, bench.number(0, 3), bench.number(1, 1_000_000));
                     case "data" ->

@@ -1,13 +1,13 @@
 package org.apache.zookeeper.server;
 
-import org.apache.jute.BinaryInputArchive;
-import java.util.List;
-import java.nio.ByteBuffer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.member.server.tree.ChildNames;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Set;
+import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.InputArchive;
 import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;

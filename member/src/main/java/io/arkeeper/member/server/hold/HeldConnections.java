@@ -3,7 +3,6 @@ package io.arkeeper.member.server.hold;
 import io.arkeeper.member.server.applications.Confinement;
 import io.arkeeper.member.server.election.FailoverRules;
 import io.arkeeper.member.server.internals.LabelledCounter;
-import io.arkeeper.member.server.store.ApplyThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -130,17 +128,21 @@ public final class HeldConnections {
 
     /** The session's connection to this member, whether it is held or not. */
     Optional<HoldableConnection> connectionOf(long session) {
+        return connectionsOf(session).findFirst();
+    }
+
+    private Stream<HoldableConnection> connectionsOf(long session) {
         return QuorumAccess.clientPorts(rules.peer())
-                .flatMap(port -> ServerAccess.connection(port, session).flatMap(HoldableConnection::of).stream())
-                .findFirst();
+                .flatMap(port -> ServerAccess.connection(port, session).flatMap(HoldableConnection::of).stream());
     }
 
     /** Called after each transaction, whether it came from the leader or from the log. */
     public void committed(TxnHeader transaction) {
-        connectionOf(transaction.getClientId()).ifPresent(connection -> {
+        connectionsOf(transaction.getClientId()).forEach(connection -> {
             connection.applied(transaction.getCxid());
             SessionMoves.destination(transaction)
-                    .ifPresent(member -> connection.sessionMoved(member != rules.peer().getMyId()));
+                    .ifPresent(member ->
+                            connection.sessionMoved(member != rules.peer().getMyId()));
         });
     }
 
@@ -183,7 +185,8 @@ public final class HeldConnections {
         }
         if (!endsWithin(QuorumAccess.commitProcessor(former), HoldLimit.MAX_HOLD)) {
             closeIf(_ -> true, Outcome.TIMED_OUT);
-        } else if (endsWithin(QuorumAccess.forwarder(former), MAX_WAIT_FOR_FORWARDER)) { // it would call the next leader
+        } else if (endsWithin(
+                QuorumAccess.forwarder(former), MAX_WAIT_FOR_FORWARDER)) { // it would call the next leader
             ended(former);
         }
     }
@@ -250,7 +253,7 @@ public final class HeldConnections {
         }
         closeOverdue();
         closeIf(connection -> !confirmed.contains(connection.session()), Outcome.NOT_CONFIRMED);
-        closeIf(connection -> !connection.canRepeat(), Outcome.UNANSWERED_REQUEST);
+        closeIf(connection -> !connection.isAnswered() && !canRepeat(connection), Outcome.UNANSWERED_REQUEST);
         for (HoldableConnection connection : held.keySet()) {
             try {
                 connection.touched(askedNanos);
@@ -263,6 +266,11 @@ public final class HeldConnections {
         }
         LOG.info("continues {} connections of clients that it held through the election", held.size());
         held.clear();
+    }
+
+    /** A connection that ZooKeeper no longer finds by its session may have missed a transaction. */
+    private boolean canRepeat(HoldableConnection connection) {
+        return connection.canRepeat() && connectionsOf(connection.session()).anyMatch(connection::equals);
     }
 
     private synchronized void closeIf(Predicate<HoldableConnection> cannotContinue, Outcome outcome) {

@@ -1,6 +1,5 @@
 package io.arkeeper.member.server.hold;
 
-import org.apache.zookeeper.proto.ReplyHeader;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
 import io.arkeeper.member.server.requests.ReadableRequests;
 import io.netty.util.AttributeKey;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ClientCnxn;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.server.NettyServerCnxn;
 import org.apache.zookeeper.server.RequestRecord;
@@ -179,7 +179,7 @@ public final class HoldableConnection {
 
     /** Whether the next server can get each unanswered request, if no leader of the past has committed it. */
     synchronized boolean canRepeat() {
-        return unanswered.isEmpty() || (hasLastAnswer && unanswered.areRepeatable());
+        return hasLastAnswer && unanswered.areRepeatable();
     }
 
     /** From now on no server gets a request of it, and the client gets nothing. */
@@ -196,9 +196,11 @@ public final class HoldableConnection {
         Hold ended = hold.orElseThrow();
         List<Packet> requests = new ArrayList<>();
         for (Packet lost : unanswered.removeAll()) {
-            connection.decrOutstandingAndCheckThrottle(new ReplyHeader(lost.header().getXid(), 0, 0));
+            connection.decrOutstandingAndCheckThrottle(
+                    new ReplyHeader(lost.header().getXid(), 0, 0));
             // The former server has parsed it, and may have changed the result.
-            requests.add(new Packet(lost.header(), RequestRecord.fromBytes(lost.request().readBytes())));
+            requests.add(new Packet(
+                    lost.header(), RequestRecord.fromBytes(lost.request().readBytes())));
         }
         requests.addAll(ended.requests());
         hold = Optional.empty();

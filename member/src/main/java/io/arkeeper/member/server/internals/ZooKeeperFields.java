@@ -1,8 +1,7 @@
 package io.arkeeper.member.server.internals;
 
-import java.io.OutputStream;
-import org.apache.jute.BinaryOutputArchive;
 import java.io.DataOutput;
+import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NIOServerCnxn;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;

@@ -141,6 +141,14 @@ public final class MemberDatabase extends ZKDatabase {
         }
     }
 
+    /** ZooKeeper compares the log with its last snapshot, which can be far smaller than the tree that it would send instead. */
+    @Override
+    public long calculateTxnLogSizeLimit() {
+        return System.getProperty(SNAPSHOT_SIZE_FACTOR) == null
+                ? (long) (DEFAULT_SNAPSHOT_SIZE_FACTOR * tree().storedBytes())
+                : super.calculateTxnLogSizeLimit();
+    }
+
     /**
      * The leader queues these transactions for a learner all at once, and sends a snapshot if there are none. ZooKeeper's own
      * limit ignores the heap, and does not count the first file of the log.

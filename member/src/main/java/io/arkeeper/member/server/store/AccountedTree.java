@@ -1,6 +1,5 @@
 package io.arkeeper.member.server.store;
 
-import org.apache.zookeeper.server.NodeHashMapImpl;
 import io.arkeeper.core.ZnodeCost;
 import io.arkeeper.core.report.LoadReport.LargeZnode;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
@@ -21,6 +20,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.EphemeralType;
+import org.apache.zookeeper.server.NodeHashMapImpl;
 import org.apache.zookeeper.server.ServerAccess;
 
 /**

@@ -1,9 +1,7 @@
 package io.arkeeper.member.server.store;
 
 import io.arkeeper.member.server.files.NotApplied;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.ZooKeeperServerListener;

@@ -1,10 +1,10 @@
 package io.arkeeper.member.server.store;
 
-import org.apache.jute.OutputArchive;
-import org.apache.jute.BinaryOutputArchive;
-import java.io.IOException;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
+import java.io.IOException;
 import java.util.Optional;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.OutputArchive;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NodeHashMapImpl;

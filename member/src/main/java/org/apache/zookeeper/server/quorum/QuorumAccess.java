@@ -1,6 +1,5 @@
 package org.apache.zookeeper.server.quorum;
 
-import org.apache.zookeeper.server.ServerAccess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.jute.InputArchive;
 import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.ServerAccess;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 

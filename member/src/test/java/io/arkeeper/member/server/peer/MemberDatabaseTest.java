@@ -1,5 +1,6 @@
 package io.arkeeper.member.server.peer;
 
+import org.apache.zookeeper.ZooDefs.Ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -59,6 +60,17 @@ final class MemberDatabaseTest {
                 .extracting(Proposal::getZxid)
                 .containsExactly(oldest - 2, oldest - 1, oldest);
         database.close();
+    }
+
+    @Test
+    void aLearnerGetsAsMuchOfTheLogAsAThirdOfTheTree_evenBeforeASnapshotHasThatTree(@TempDir Path data)
+            throws Exception {
+        PeerParts parts = new GuardedPeer(TestPeers.options(new NoForeignEnsembles())).parts();
+        MemberDatabase database = new MemberDatabase(new FileTxnSnapLog(data.toFile(), data.toFile()), parts);
+
+        database.getDataTree().createNode("/a", new byte[900_000], Ids.OPEN_ACL_UNSAFE, 0, -1, 1, 0);
+
+        assertThat(database.calculateTxnLogSizeLimit()).isBetween(290_000L, 300_000L);
     }
 
     private Request request(byte[] data) {

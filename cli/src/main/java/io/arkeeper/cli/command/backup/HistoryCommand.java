@@ -1,5 +1,6 @@
 package io.arkeeper.cli.command.backup;
 
+import io.arkeeper.cli.command.PathAndName;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.OutputOption;
 import io.arkeeper.cli.command.TargetOptions;
@@ -43,16 +44,8 @@ import picocli.CommandLine.Spec;
             "18:the backup's target or key cannot be used"
         })
 public final class HistoryCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "PATH", description = "The znode. It may also follow NAME.")
-    String first;
-
-    @Parameters(
-            index = "1",
-            paramLabel = "NAME",
-            arity = "0..1",
-            defaultValue = ReleaseName.DEFAULT,
-            description = "Name of the release (default: ${DEFAULT-VALUE}).")
-    String second;
+    @Mixin
+    PathAndName given = new PathAndName();
 
     @Option(
             names = "--since",
@@ -111,12 +104,8 @@ public final class HistoryCommand implements Callable<Integer> {
         if (diff && since.isEmpty()) {
             throw new InvalidSetting("--diff needs the first moment; add --since, such as --since '1 hour ago'");
         }
-        boolean isNameFirst = second.startsWith("/") && !first.startsWith("/"); // as in restore NAME --path PATH
-        String znode = ZnodePath.of("PATH", isNameFirst ? second : first);
-        if (second.startsWith("/") && !isNameFirst) {
-            throw new InvalidSetting("history takes one path; run it for each, or for their common parent");
-        }
-        ReleaseName name = new ReleaseName(isNameFirst ? first : second);
+        String znode = given.path("history");
+        ReleaseName name = given.name();
         String result = new BackupReader(cli, name, where, source.source())
                 .read(cli.listener(spec.commandLine().getErr(), false), tasks -> {
                     UndoCommand undo = new UndoCommand(

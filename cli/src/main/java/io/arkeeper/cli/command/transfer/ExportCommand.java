@@ -1,5 +1,6 @@
 package io.arkeeper.cli.command.transfer;
 
+import io.arkeeper.cli.command.PathAndName;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.OutputOption;
 import io.arkeeper.cli.command.TargetOptions;
@@ -46,16 +47,8 @@ import picocli.CommandLine.Spec;
             "18:the subtree kept changing, or could not be read"
         })
 public final class ExportCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "PATH", description = "The znode. It may also follow NAME.")
-    String first;
-
-    @Parameters(
-            index = "1",
-            paramLabel = "NAME",
-            arity = "0..1",
-            defaultValue = ReleaseName.DEFAULT,
-            description = "Name of the release (default: ${DEFAULT-VALUE}).")
-    String second;
+    @Mixin
+    PathAndName given = new PathAndName();
 
     @Option(
             names = "--file",
@@ -85,9 +78,8 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        boolean isNameFirst = second.startsWith("/") && !first.startsWith("/"); // as history takes them
-        String path = ZnodePath.of("PATH", isNameFirst ? second : first);
-        ReleaseName name = new ReleaseName(isNameFirst ? first : second);
+        String path = given.path("export");
+        ReleaseName name = given.name();
         Path to = file.orElseGet(() -> Path.of("%.100s.jsonl.gz"
                 .formatted((name.text() + path).replaceAll("[^\\w.]+", "-").replaceFirst("-$", ""))));
         boolean isPiped = to.toString().equals("-");

@@ -181,7 +181,8 @@ final class HeldConnectionsST {
         NamespaceNetwork network = startInNetwork(3, "{}");
         String leader = ensemble.leader();
         String member = others(leader).getFirst();
-        IdleWatcher watcher = open(new IdleWatcher(ensemble.clientsOf(others(leader).getLast())));
+        IdleWatcher watcher =
+                open(new IdleWatcher(ensemble.clientsOf(others(leader).getLast())));
         SessionSocket writing = open(new SessionSocket(ensemble.clientsOf(member)));
         SessionSocket reading = open(new SessionSocket(ensemble.clientsOf(member)));
         awaitHolding();

@@ -72,11 +72,9 @@ final class JoinBench {
             found.add(new JoinReport.Size(
                     size.znodes(),
                     size.heap(),
-                    Turns.take(
-                            TURNS,
-                            List.of(Contender.values()),
-                            contender -> contender,
-                            contender -> new JoinBench(contender, size, home, work.resolve("join")).run())));
+                    Turns.take(TURNS, List.of(Contender.values()), contender -> contender, contender -> new JoinBench(
+                                    contender, size, home, work.resolve("join"))
+                            .run())));
         }
         return new JoinReport(found).text();
     }
@@ -177,8 +175,9 @@ final class JoinBench {
 
     /** Members change the configuration themselves. */
     private void awaitVoters() throws Exception {
-        List<String> joining =
-                IntStream.range(FROM, TO).mapToObj(each -> line(each, "participant")).toList();
+        List<String> joining = IntStream.range(FROM, TO)
+                .mapToObj(each -> line(each, "participant"))
+                .toList();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         try (ZooKeeperAdmin client = new ZooKeeperAdmin(firstServers(), 30_000, _ -> {})) {
             while (System.nanoTime() < deadline) {
@@ -187,7 +186,10 @@ final class JoinBench {
                         client.reconfigure(joining, null, null, -1, null);
                     }
                     String config = new String(client.getConfig(false, null), UTF_8);
-                    if (config.lines().filter(line -> line.contains(":participant")).count() == TO) {
+                    if (config.lines()
+                                    .filter(line -> line.contains(":participant"))
+                                    .count()
+                            == TO) {
                         return;
                     }
                 } catch (KeeperException e) {

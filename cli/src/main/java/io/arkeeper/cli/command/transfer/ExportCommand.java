@@ -1,13 +1,12 @@
 package io.arkeeper.cli.command.transfer;
 
-import io.arkeeper.cli.command.PathAndName;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.OutputOption;
+import io.arkeeper.cli.command.PathAndName;
 import io.arkeeper.cli.command.TargetOptions;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.operation.backup.ZnodePath;
 import io.arkeeper.cli.operation.transfer.Transfer;
 import io.arkeeper.cli.text.Plural;
 import io.arkeeper.core.DataSize;
@@ -25,7 +24,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(

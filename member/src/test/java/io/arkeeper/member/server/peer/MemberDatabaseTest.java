@@ -1,6 +1,5 @@
 package io.arkeeper.member.server.peer;
 
-import org.apache.zookeeper.ZooDefs.Ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.arkeeper.member.testing.NoForeignEnsembles;
 import io.arkeeper.member.testing.TestPeers;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ZKDatabase;

@@ -81,7 +81,9 @@ final class BinaryInputArchiveTest {
             Class<?> replaced = zooKeepers.loadClass(BinaryInputArchive.class.getName());
 
             assertThat(replaced).isNotSameAs(BinaryInputArchive.class);
-            assertThat(offers(BinaryInputArchive.class)).isEqualTo(offers(replaced));
+            SortedSet<String> expected = offers(replaced);
+            expected.add(signature(BinaryInputArchive.class.getMethod("read", int.class))); // for DataNode
+            assertThat(offers(BinaryInputArchive.class)).isEqualTo(expected);
         }
     }
 

@@ -14,7 +14,7 @@ export function MomentField({ name, label, value = '', required }) {
     const local = isNaN(+time) ? '' : new Date(+time - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
     return html`
         <label class="when">${label}
-            <input key=${local} type="datetime-local" step="1" max="9999-12-31T23:59:59" name=${name} required=${required} defaultValue=${local} />
+            <input key=${value} type="datetime-local" step="1" max="9999-12-31T23:59:59" name=${name} required=${required} defaultValue=${local} />
             <small>${zone(local ? time : Date.now())}</small>
         </label>`;
 }

@@ -61,7 +61,9 @@ final class UnreadAnswersIT {
                 "ARKEEPER_TLS", secret.directory().toString(),
                 "ARKEEPER_TLS_ENABLED", "true",
                 "ARKEEPER_TLS_PLAINTEXT_CLIENTS", "true");
-        member = MemberProcess.start(root, tls, Map.of(), "limits.words=wchp\n").awaitReady();
+        // While a busy machine encrypts megabytes, the connection is not read, and a short session would expire.
+        String properties = "limits.words=wchp\nzooCfg.maxSessionTimeout=60000\n";
+        member = MemberProcess.start(root, tls, Map.of(), properties).awaitReady();
         normal = new ZooKeeper(member.clients(), 10_000, event -> {});
         normal.create(LARGE, new byte[MEGABYTE], OPEN_ACL_UNSAFE, PERSISTENT);
     }
@@ -93,7 +95,9 @@ final class UnreadAnswersIT {
                 } catch (SocketException closedAlready) {
                     // the metric below shows why
                 }
-                await().atMost(DEADLINE).until(() -> member.metric(ENDED) == ended);
+                await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.metric(ENDED))
+                        .as("%s", member.log())
+                        .isEqualTo(ended));
             }
         }
 

@@ -24,6 +24,7 @@ final class ZnodeWriter {
     private static final int BUFFER_BYTES = 128 << 10; // the most that Java passes to a socket at once
     private static final byte[] END = "/".getBytes(UTF_8);
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Parent(byte[] path, Iterator<byte[]> children) {}
 
     private final Function<byte[], Optional<DataNode>> nodes;

@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -106,7 +104,11 @@ final class CheckedWrites implements AutoCloseable {
     void stopAndCheck(TestEnsemble ensemble) throws Exception {
         close();
         for (String pod : ensemble.running()) {
-            assertThat(missing(ensemble.clientsOf(pod)))
+            List<String> missing = await(pod + " serves") // the writes can go on before it follows the new leader
+                    .atMost(TestEnsemble.DEADLINE)
+                    .ignoreException(KeeperException.ConnectionLossException.class)
+                    .until(() -> missing(ensemble.clientsOf(pod)), _ -> true);
+            assertThat(missing)
                     .as("of %d acknowledged writes, missing at %s", acknowledged, pod)
                     .isEmpty();
         }
@@ -115,9 +117,7 @@ final class CheckedWrites implements AutoCloseable {
     private List<String> missing(String server) throws Exception {
         List<String> missing = new ArrayList<>();
         try (ZooKeeper client = connect(server)) {
-            CountDownLatch synced = new CountDownLatch(1);
-            client.sync(ROOT, (code, path, context) -> synced.countDown(), null);
-            assertThat(synced.await(20, TimeUnit.SECONDS)).isTrue();
+            client.sync(ROOT);
             List<String> found = client.getChildren(ROOT, false);
             for (int number = 1; number <= acknowledged; number++) {
                 if (!found.contains(Integer.toString(number))) {

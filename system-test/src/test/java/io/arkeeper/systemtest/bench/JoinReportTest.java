@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class JoinReportTest {
 
     private static Turn turn(double millis, int failed) {
-        Gap gap = new Gap(0, (long) millis * 100_000);
+        Gap gap = new Gap(0, (long) (millis * 100_000));
         return new Turn(
                 millis,
                 millis + 1_000,

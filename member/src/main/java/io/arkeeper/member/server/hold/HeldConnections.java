@@ -185,8 +185,7 @@ public final class HeldConnections {
         }
         if (!endsWithin(QuorumAccess.commitProcessor(former), HoldLimit.MAX_HOLD)) {
             closeIf(_ -> true, Outcome.TIMED_OUT);
-        } else if (endsWithin(
-                QuorumAccess.forwarder(former), MAX_WAIT_FOR_FORWARDER)) { // it would call the next leader
+        } else if (endsWithin(QuorumAccess.forwarder(former), MAX_WAIT_FOR_FORWARDER)) {
             ended(former);
         }
     }

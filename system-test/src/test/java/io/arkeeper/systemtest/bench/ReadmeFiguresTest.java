@@ -52,8 +52,13 @@ final class ReadmeFiguresTest {
             pauses("leader frozen"),
             List.of(new Cell(KUBERNETES, "`arkeeper roll`", "", Take.SECONDS)),
             List.of(
-                    new Cell(JOIN, "1,000,000 |", "both vote", Take.FIRST),
-                    new Cell(JOIN, "1,000,000 |", "longest time", Take.SECONDS)));
+                    new Cell(JOIN, "1,000,000 znodes: both vote", "Arkeeper", Take.FIRST),
+                    new Cell(JOIN, "1,000,000 znodes: longest time", "Arkeeper", Take.SECONDS),
+                    new Cell(JOIN, "1,000,000 znodes: both vote", "plain", Take.FIRST),
+                    new Cell(JOIN, "1,000,000 znodes: longest time", "plain", Take.SECONDS)),
+            List.of(
+                    new Cell(JOIN, "1,000,000 znodes: one restarts", "Arkeeper", Take.FIRST),
+                    new Cell(JOIN, "1,000,000 znodes: one restarts", "plain", Take.FIRST)));
 
     private static List<Cell> pauses(String row) {
         return List.of(

@@ -124,6 +124,9 @@ final class HeldConnectionsST {
             awaitHolding();
 
             fault.accept(leader);
+            if (fault.equals(faults.getLast())) { // the frozen leader never reads this write
+                create(watchers.getFirst().client(), "/repeated");
+            }
             ensemble.awaitLeaderByProbes(others(leader));
 
             List<String> expected = new ArrayList<>();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults under which holding connections could harm clients. Plain ZooKeeper and members pass the same tests. */
+/** Faults under which holding connections could harm clients. Members pass every test that plain ZooKeeper passes. */
 final class BesidePlainST {
 
     @Nested
@@ -48,6 +49,12 @@ final class BesidePlainST {
         @Override
         int transactionsForReconnects() {
             return 2; // the first move, and one for all that follow before it is committed
+        }
+
+        @Test
+        void aFollowerThatCannotWriteDisconnectsItsClientsInTime() throws Exception {
+            assertThat(firstSeenWhenAcknowledgementsFillTheFollowersSendBuffer())
+                    .isEqualTo("the holder is disconnected");
         }
     }
 
@@ -75,6 +82,12 @@ final class BesidePlainST {
         @Override
         int transactionsForReconnects() {
             return 0;
+        }
+
+        @Test
+        void aFollowerThatCannotWriteKeepsClientsWhoseSessionsHaveEnded() throws Exception {
+            assertThat(firstSeenWhenAcknowledgementsFillTheFollowersSendBuffer())
+                    .isEqualTo("the lock is free");
         }
     }
 
@@ -125,6 +138,16 @@ final class BesidePlainST {
         /** With 16 s, the session expires 12 to 14 s after the fault, and the leader drops the follower after 10 s. */
         @Test
         void aHolderIsDisconnectedBeforeItsLockIsFree_whenTheLeaderStopsHearingItsFollower() throws Exception {
+            assertThat(firstSeenWhenTheLeaderStopsHearingAFollower(0)).isEqualTo("the holder is disconnected");
+        }
+
+        String firstSeenWhenAcknowledgementsFillTheFollowersSendBuffer() throws Exception {
+            IntStream.range(0, 3).forEach(network::shrinkSendBuffers);
+            return firstSeenWhenTheLeaderStopsHearingAFollower(1_000);
+        }
+
+        /** @param writes at the leader during the fault, each of which the follower tries to acknowledge */
+        private String firstSeenWhenTheLeaderStopsHearingAFollower(int writes) throws Exception {
             int leader = start();
             int follower = (leader + 1) % 3;
             List<String> seen = new CopyOnWriteArrayList<>();
@@ -141,16 +164,21 @@ final class BesidePlainST {
                     seen.add("the lock is free");
                 }
             });
+            ZooKeeper writer = open(TestEnsemble.connect(server(leader)));
+            writer.create("/written", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             holder.exists("/lock", false);
             await("just before the holder's next ping")
                     .pollDelay(Duration.ofSeconds(4))
                     .until(seen::isEmpty);
 
             network.stall(Set.of(new Link(follower, leader)));
+            for (int write = 0; write < writes; write++) {
+                writer.setData("/written", new byte[0], -1, (_, _, _, _) -> {}, null);
+            }
 
             await().atMost(TestEnsemble.DEADLINE).until(() -> !seen.isEmpty());
-            assertThat(seen).first().isEqualTo("the holder is disconnected");
             network.restore();
+            return seen.getFirst();
         }
 
         @Test

@@ -189,6 +189,19 @@ public final class NamespaceNetwork implements PodNetwork, AutoCloseable {
         apply();
     }
 
+    /** The connections that this member opens from now on block a write as soon as a few kilobytes have not arrived. */
+    public void shrinkSendBuffers(int member) {
+        inside(namespace(member), "sh", "-c", "echo 4096 4096 4096 > /proc/sys/net/ipv4/tcp_wmem");
+        inside(
+                namespace(member),
+                "ip",
+                "link",
+                "set",
+                INTERFACE,
+                "gso_max_size",
+                "2048"); // a segment fills beyond that buffer
+    }
+
     /** From now on nothing arrives over these links. */
     public synchronized void cut(Set<Link> links) {
         cut.addAll(links);

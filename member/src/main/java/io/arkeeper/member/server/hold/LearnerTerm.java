@@ -6,6 +6,7 @@ import io.arkeeper.member.server.election.Heartbeat;
 import io.arkeeper.member.server.election.LeaderInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -27,14 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A follower's or an observer's side of the connection to the leader: it ends the term when the leader is silent,
+ * A follower's or an observer's side of the connection to the leader: it ends the term when the leader is silent or deaf,
  * renews its clients' sessions, and asks the leader about held ones.
  *
  * <p>Silence counts only under a leader that has promised to step down as soon. One of an earlier version would serve on
  * for {@code syncTicks}, while its successor ends the sessions of its clients.
  *
  * <p>The peer's thread reads the leader's packets and alone writes the volatile fields, except that {@link #claim} sets the
- * claimant once, before it sends its question.
+ * claimant once, before it sends its question, and {@link #beat} notes its write.
  */
 public final class LearnerTerm implements Term, AutoCloseable {
 
@@ -48,8 +49,11 @@ public final class LearnerTerm implements Term, AutoCloseable {
     private final LeaderInput input;
     private final Duration period;
     private final Loop beating;
+    private final Loop watching; // a thread of its own, because every other one can wait for a write
     private volatile Optional<Heartbeat> promised = Optional.empty();
     private volatile long pingedNanos;
+    private volatile OptionalLong receiptNanos = OptionalLong.empty();
+    private volatile OptionalLong beatsSince = OptionalLong.empty();
     private volatile OptionalLong ledNanos = OptionalLong.empty();
     private volatile Optional<Consumer<Set<Long>>> claimant = Optional.empty();
 
@@ -61,6 +65,7 @@ public final class LearnerTerm implements Term, AutoCloseable {
         this.input = new LeaderInput(learner.getSocket());
         this.period = rules.heartbeatPeriod();
         this.beating = new Loop("heartbeat", period, this::beat);
+        this.watching = new Loop("leader-watch", period, this::watch);
         QuorumAccess.readFrom(learner, BinaryInputArchive.getArchive(new BufferedInputStream(input, BUFFER_BYTES)));
     }
 
@@ -68,6 +73,7 @@ public final class LearnerTerm implements Term, AutoCloseable {
     public void serves(long newLeaderZxid) {
         held.serves(this, ZxidUtils.getEpochFromZxid(newLeaderZxid));
         beating.start();
+        watching.start();
     }
 
     /** Notes the ping, and answers it with a {@link Renewal} if the leader takes those. */
@@ -95,14 +101,42 @@ public final class LearnerTerm implements Term, AutoCloseable {
     private void beat() {
         Duration late = period.multipliedBy(2);
         if (promised.isPresent()
-                && System.nanoTime() - pingedNanos > late.toNanos()
+                && since(pingedNanos).compareTo(late) > 0
                 && input.silence().compareTo(late) < 0) {
+            beatsSince = OptionalLong.of(System.nanoTime());
             try {
                 QuorumAccess.sendToLeader(learner, QuorumAccess.ping(new byte[0]));
             } catch (IOException e) {
                 LOG.debug("cannot send a heartbeat; the term ends", e);
+            } finally {
+                beatsSince = OptionalLong.empty();
             }
         }
+    }
+
+    /**
+     * Ends the term of a learner whose bytes the leader does not take. The thread that reads then waits for a write, and
+     * would not see that the leader has closed the connection and ends the sessions of this learner's clients.
+     */
+    private void watch() {
+        OptionalLong stuck = beatsSince;
+        if (stuck.isEmpty() || since(stuck.getAsLong()).compareTo(period) < 0) {
+            return;
+        }
+        Duration unheard = since(receiptNanos.orElse(stuck.getAsLong()));
+        if (unheard.compareTo(rules.syncTime()) >= 0) {
+            LOG.warn("the leader has taken nothing for {} ms; electing again", unheard.toMillis());
+            watching.close();
+            try (Socket socket = learner.getSocket()) {
+                socket.setSoLinger(true, 0); // otherwise closing TLS waits for the write
+            } catch (IOException e) {
+                LOG.debug("the connection to the leader is closed already", e);
+            }
+        }
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
     @Override
@@ -139,10 +173,12 @@ public final class LearnerTerm implements Term, AutoCloseable {
             held.connectionOf(session).ifPresent(connection -> connection.touched(receipt.touchedNanos()));
         }
         ledNanos = OptionalLong.of(receipt.ledNanos());
+        receiptNanos = OptionalLong.of(System.nanoTime());
     }
 
     @Override
     public void close() {
         beating.close();
+        watching.close();
     }
 }

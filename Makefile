@@ -6,7 +6,7 @@ MVN := source scripts/jdk && find_jdk && mvn -B -ntp
 # rm: Failsafe adds the failures of earlier runs to its summary
 forget = rm -f */target/failsafe-reports/failsafe-summary*.xml
 # GOGC: Helm renders faster with fewer garbage collections
-verify = $(forget); export GOGC=400; $(MVN) verify -Dchecks.skip=true '-Dgroups=$(1)' $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
+verify = $(forget); export GOGC=400; $(MVN) verify -Dchecks.skip=true '-Dgroups=$(1)' $(2) $$(scripts/side-by-side); code=$$?; scripts/slowest-tests; exit $$code
 
 .DEFAULT_GOAL := help
 .PHONY: help build check test test-quick test-long test-zookeeper format generate test-arm64 test-machines test-elections test-cluster bench-all bench-cluster bench-handover bench-load bench-flood bench-watches bench-join bench-adopt bench-backup bench-data bench-history bench-malformed soak release clean
@@ -31,8 +31,10 @@ test: build ## Run `check` and `test-quick` at the same time
 test-quick: build ## Run the tests for every commit, as root side by side; prints the slowest
 	@$(call verify,!long)
 
+# test.compiler: only the optimising compiler encrypts with the processor's instructions. Without it, a client that sends
+# hundreds of megabytes over TLS loses its session while it encrypts them.
 test-long: build test-zookeeper ## Run the tests that are too slow for every commit
-	@$(call verify,long)
+	@$(call verify,long,-Dtest.compiler=)
 
 test-zookeeper: build ## Run ZooKeeper's own tests of the classes that the member replaces
 	@$(MVN) -f scripts/zookeeper-tests.xml surefire:test

@@ -52,6 +52,9 @@ final class SharedEnsembleST {
             }
         }
         assertThat(Files.readString(PAGE))
-                .contains("ACLs are not inherited", "`/zookeeper` is open to every client", "Quotas are not enforced");
+                .contains(
+                        "ACLs are not inherited",
+                        "`/zookeeper` is open to every client",
+                        "ZooKeeper's own quotas are not enforced");
     }
 }

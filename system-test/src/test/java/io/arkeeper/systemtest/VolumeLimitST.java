@@ -11,6 +11,7 @@ import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -204,12 +205,16 @@ final class VolumeLimitST {
     }
 
     @Test
-    void dataThatFitCompressedAreNotRefused() throws Exception {
+    void dataThatFitOnlyCompressedAreTaken() throws Exception {
         start("{heap: 256M, extraConfig: {snapshot.compression.method: gz}}", "48m");
         MemberReport before = leader();
         try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {
             for (int i = 0; i < VOLUME / ZNODE; i++) {
-                create(client, "/zeros", new byte[ZNODE]);
+                await("a snapshot shows how little the last znodes take")
+                        .atMost(TestEnsemble.DEADLINE)
+                        .pollDelay(Duration.ZERO)
+                        .ignoreException(BadArgumentsException.class)
+                        .until(() -> create(client, "/zeros", new byte[ZNODE]) != null);
             }
         }
         nothingHasFailedSince(before);

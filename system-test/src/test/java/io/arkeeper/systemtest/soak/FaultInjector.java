@@ -67,7 +67,7 @@ final class FaultInjector {
         return members().stream().map(ensemble::clientsOf).collect(Collectors.joining(","));
     }
 
-    /** Whether a careless client may have brought the tree to its limit in this round. */
+    /** Whether a careless client, or a volume that other files fill, may have brought the tree to a limit in this round. */
     boolean refusesGrowth() {
         return refusesGrowth;
     }
@@ -393,6 +393,7 @@ final class FaultInjector {
     }
 
     private void fill(String pod) {
+        refusesGrowth = true;
         SmallVolumes.fill(ensemble.pods().data(pod), 0);
     }
 

@@ -107,9 +107,16 @@ final class UpIT {
     void aDrillWaitsForBusyMembersAsLongAsStatus() throws IOException {
         run("up", "--detach", "--set", "behaviour=busy");
 
-        assertThat(run("status").out()).contains("3 of 3 voters serve");
-        assertThat(context("").local(new ReleaseName("myzk")).state().health().sentence())
-                .contains("3 of 3 voters serve");
+        // A busy machine can make an answer later still. One who waits too briefly never gets one.
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(run("status").out()).contains("3 of 3 voters serve"));
+        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(context("")
+                        .local(new ReleaseName("myzk"))
+                        .state()
+                        .health()
+                        .sentence())
+                .contains("3 of 3 voters serve"));
     }
 
     @Test

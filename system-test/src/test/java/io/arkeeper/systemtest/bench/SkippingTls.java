@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import javax.net.ssl.SSLContext;
@@ -30,7 +31,11 @@ final class SkippingTls {
         channel.socket().setTcpNoDelay(true);
         socket = (SSLSocket) tls.getSocketFactory().createSocket(channel.socket(), null, true);
         socket.setEnabledProtocols(new String[] {"TLSv1.3"});
-        socket.startHandshake();
+        try {
+            socket.startHandshake();
+        } catch (IOException e) {
+            throw clientGaveUp(e);
+        }
         in = socket.getInputStream();
         Object context = field(socket, "SSLSocketImpl", "conContext");
         Object cipher = field(field(context, "TransportContext", "inputRecord"), "InputRecord", "readCipher");
@@ -80,6 +85,15 @@ final class SkippingTls {
     }
 
     void write(byte[] bytes) throws IOException {
-        socket.getOutputStream().write(bytes);
+        try {
+            socket.getOutputStream().write(bytes);
+        } catch (IOException e) {
+            throw clientGaveUp(e);
+        }
+    }
+
+    /** On busy processors a server of the lowest priority can answer later than its client waits. */
+    private static SocketException clientGaveUp(IOException cause) {
+        return new SocketException("the client has closed the connection", cause);
     }
 }

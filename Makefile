@@ -57,8 +57,8 @@ test-machines: ## Run the bundle's command on glibc 2.17 and 2.28, and on emulat
 	    $(MVN) verify -pl cli -am -Dtest=NoSuch -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dit.test=OtherMachinesIT -Dfailsafe.failIfNoSpecifiedTests=false -Dbundle=$(CURDIR)/.arkeeper-build/machines.ark $(EMULATION_TIMEOUT)
 
-test-elections: ## Test that overloaded members keep their leader: MINUTES=30
-	@scripts/test-elections $(MINUTES)
+test-elections: ## Test that overloaded members keep their leader: MINUTES=30, FULL=65 % of the heap
+	@FULL=$(FULL) scripts/test-elections $(MINUTES)
 
 test-cluster: ## Test on a cluster that it starts, as root; or on that of ARKEEPER_TEST_KUBECONFIG=FILE. TESTS=ChartIT,TlsIT runs some
 	@scripts/test-cluster $(TESTS)

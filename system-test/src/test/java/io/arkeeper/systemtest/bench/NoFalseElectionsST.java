@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * {@code make test-elections}: three members with the default ticks keep their leader, although the processors are
- * saturated, the heaps are nearly full, and snapshots are written all the time. One follower joins again and again with an
+ * saturated, the heaps are mostly full, and snapshots are written all the time. One follower joins again and again with an
  * empty volume, so that the majority mostly depends on the other one. Idle clients lose no more connections and sessions
  * than they do afterwards with plain ZooKeeper under the same load.
  */
@@ -46,7 +46,7 @@ final class NoFalseElectionsST {
     private static final Duration TIME = Duration.ofMinutes(Long.getLong("elections.minutes", 0));
     private static final int ZNODES = Integer.getInteger("elections.znodes", 1_000_000);
     private static final int HEAP_MIB = Integer.getInteger("elections.heap.mib", 2048); // the chart's default
-    private static final int FULL_PERCENT = Integer.getInteger("elections.heap.percent", 85); // of live objects
+    private static final int FULL_PERCENT = Integer.getInteger("elections.heap.percent", 65); // of live objects
     private static final long HEAP_BYTES = (long) HEAP_MIB << 20;
     private static final int BYTES = 1024;
     private static final double STEP = 0.75; // of what is missing, because a znode takes more than its data

@@ -259,7 +259,9 @@ final class RealClusterIT {
         assertThat(preflight.exitCode()).isEqualTo(ExitCode.CLUSTER_UNFIT);
         assertThat(preflight.out())
                 .contains(
-                        "fail  rights", "statefulsets.apps", "`zk` needs to get pods/exec"); // from 1.35 also to create
+                        "fail  rights",
+                        "statefulsets.apps",
+                        "`zk` needs to get pods, pods/exec"); // from 1.35 also to create
         assertThat(run(withToken("nonsense"), "", List.of("status")).exitCode()).isEqualTo(ExitCode.CLUSTER_DENIED);
     }
 

@@ -22,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -148,14 +147,8 @@ final class DataBench {
 
     private static String rows(String what, List<Turn> turns, List<Turn> idle) {
         return row(what, Figures.of(turns, Turn::seconds), "%.1f s")
-                + row("p99 of reads meanwhile", ratios(turns, idle, Turn::reads), "%.2f times")
-                + row("p99 of writes meanwhile", ratios(turns, idle, Turn::writes), "%.2f times");
-    }
-
-    private static Figures ratios(List<Turn> turns, List<Turn> idle, ToDoubleFunction<Turn> figure) {
-        return Figures.of(
-                IntStream.range(0, turns.size()).boxed().toList(),
-                turn -> figure.applyAsDouble(turns.get(turn)) / figure.applyAsDouble(idle.get(turn)));
+                + row("p99 of reads meanwhile", Figures.paired(turns, idle, Turn::reads), "%.2f times")
+                + row("p99 of writes meanwhile", Figures.paired(turns, idle, Turn::writes), "%.2f times");
     }
 
     private static String row(String what, Figures figures, String format) {

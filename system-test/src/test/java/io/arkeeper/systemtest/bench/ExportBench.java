@@ -17,7 +17,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooKeeper;
 
 /** How long {@code export} takes beside writes, and how much memory its program needs. */
@@ -47,10 +46,7 @@ final class ExportBench {
                 Candidate before = new Candidate("version 0.3.0", released, false);
                 Candidate now = new Candidate("this version", shell, true);
                 Map<String, List<Run>> paired = bench.measure(most / 10, turns, before, now);
-                Figures ratios = Figures.of(
-                        IntStream.range(0, turns).boxed().toList(),
-                        turn -> paired.get(now.name()).get(turn).seconds()
-                                / paired.get(before.name()).get(turn).seconds());
+                Figures ratios = Figures.paired(paired.get(now.name()), paired.get(before.name()), Run::seconds);
                 return String.format(Locale.ROOT, """
 One member holds znodes of %d bytes. Beside writes, this version takes %.2f times as long as 0.3.0 without writes (paired, \
 %d samples; %.2f at worst). Each larger tree has %d runs.

@@ -2,12 +2,20 @@ package io.arkeeper.systemtest.bench;
 
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /** The results of several rounds in ascending order. */
 record Figures(List<Double> sorted) {
 
     static <T> Figures of(List<T> rounds, ToDoubleFunction<T> figure) {
         return new Figures(rounds.stream().mapToDouble(figure).sorted().boxed().toList());
+    }
+
+    /** Each round's figure, divided by that of the other side's round in the same turn. */
+    static <T> Figures paired(List<T> rounds, List<T> others, ToDoubleFunction<T> figure) {
+        return of(
+                IntStream.range(0, rounds.size()).boxed().toList(),
+                turn -> figure.applyAsDouble(rounds.get(turn)) / figure.applyAsDouble(others.get(turn)));
     }
 
     double median() {

@@ -114,9 +114,7 @@ final class FloodBench {
             for (int fsync : FSYNC_MILLIS) {
                 List<Turn> others = turns.get(new Trial(fsync, quiet, other));
                 List<Turn> owns = turns.get(new Trial(fsync, quiet, own));
-                Figures ratios = Figures.of(
-                        IntStream.range(0, owns.size()).boxed().toList(),
-                        turn -> figure.applyAsDouble(owns.get(turn)) / figure.applyAsDouble(others.get(turn)));
+                Figures ratios = Figures.paired(owns, others, figure);
                 row.append(String.format(
                         Locale.ROOT,
                         " %.2f (" + format + " / " + format + ") |",

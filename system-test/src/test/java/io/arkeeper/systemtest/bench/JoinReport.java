@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The results of {@code make bench-join}: how long servers take to join and to restart, by the amount of data. */
 record JoinReport(List<Size> sizes) {
@@ -61,9 +60,7 @@ record JoinReport(List<Size> sizes) {
     private static String medians(Size size, String what, String unit, ToDoubleFunction<Turn> figure) {
         List<Turn> plain = size.turns().get(Contender.PLAIN);
         List<Turn> own = size.turns().get(Contender.ARKEEPER);
-        Figures ratios = Figures.of(
-                IntStream.range(0, own.size()).boxed().toList(),
-                turn -> figure.applyAsDouble(own.get(turn)) / figure.applyAsDouble(plain.get(turn)));
+        Figures ratios = Figures.paired(own, plain, figure);
         return String.format(
                 Locale.ROOT,
                 "| %s | " + unit + " | " + unit + " | %.2f |",

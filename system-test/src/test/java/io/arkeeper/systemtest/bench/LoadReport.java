@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The results of {@code make bench-load}.
@@ -94,14 +93,8 @@ record LoadReport(
                 Round.cell(plain),
                 Round.cell(own),
                 Round.perSecond(own) / Round.perSecond(plain),
-                paired(own, rounds.get(workload).get(Side.RELEASED)));
-    }
-
-    private static double paired(List<Round> own, List<Round> other) {
-        return Figures.of(
-                        IntStream.range(0, own.size()).boxed().toList(),
-                        turn -> own.get(turn).perSecond() / other.get(turn).perSecond())
-                .median();
+                Figures.paired(own, rounds.get(workload).get(Side.RELEASED), Round::perSecond)
+                        .median());
     }
 
     private String heap() {

@@ -312,7 +312,7 @@ syncTicks: 5
 stockZooKeeper: false
 
 failover:
-  # -- Replace a leader that a majority has not heard for 1 s, or for a tick or a fifth of syncTicks if that exceeds 2 s.
+  # -- Replace a leader that a majority has not heard for one tick, or for a fifth of syncTicks if that is longer, at least 1 s.
   # Off: wait for syncTicks, as ZooKeeper does.
   detectSilence: true
   # -- Keep clients' connections through an election, for at most 5 s, and close each before its session can expire.

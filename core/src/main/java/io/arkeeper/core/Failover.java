@@ -16,7 +16,7 @@ public record Failover(boolean detectSilence, boolean holdConnections) {
     public static final Failover OFF = new Failover(false, false);
 
     /** Healthy members pause for a good part of this, as for a garbage collection. */
-    private static final Duration SILENCE = Duration.ofSeconds(1);
+    private static final Duration SHORTEST_SILENCE = Duration.ofSeconds(1);
 
     public static Failover read(MemberProperties given) {
         return new Failover(
@@ -24,10 +24,10 @@ public record Failover(boolean detectSilence, boolean holdConnections) {
                 given.truth("failover.holdConnections", DEFAULT.holdConnections()));
     }
 
-    /** How long a silence ends a term: 1 s, and a tick or a fifth of {@code syncTicks} where those were raised. */
+    /** How long a silence ends a term: one tick, and in proportion more where {@code syncTicks} was raised. */
     public static Duration silenceLimit(Duration tick, int syncTicks) {
         Duration sync = tick.multipliedBy(syncTicks);
-        Duration share = Collections.max(List.of(tick, sync.dividedBy(QuorumTimings.DEFAULT.syncTicks())));
-        return Collections.min(List.of(sync, share.compareTo(QuorumTimings.DEFAULT.tick()) > 0 ? share : SILENCE));
+        Duration share = sync.dividedBy(QuorumTimings.DEFAULT.syncTicks());
+        return Collections.min(List.of(sync, Collections.max(List.of(tick, share, SHORTEST_SILENCE))));
     }
 }

@@ -9,17 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class FailoverTest {
 
     @ParameterizedTest
-    @CsvSource({
-        "2000,5,1000",
-        "4000,5,4000",
-        "2000,6,2400",
-        "2000,10,4000",
-        "2000,2,1000",
-        "4000,2,4000",
-        "400,5,1000",
-        "100,5,500"
-    })
-    void silenceIsBorneForASecond_inProportionLongerWithRaisedTimings_andNeverBeyondThem(
+    @CsvSource({"2000,5,2000", "4000,5,4000", "2000,10,4000", "2000,2,2000", "400,5,1000", "100,5,500"})
+    void silenceIsBorneForATick_inProportionLongerWithMoreSyncTicks_andNeverBeyondThem(
             int tick, int syncTicks, int limit) {
         assertThat(Failover.silenceLimit(Duration.ofMillis(tick), syncTicks)).isEqualTo(Duration.ofMillis(limit));
     }

@@ -49,7 +49,7 @@ public final class FullHeap implements BooleanSupplier {
             return wasFull;
         }
         if (!wasFull) {
-            LOG.warn("the heap is nearly full, so members bear silence for all of syncTicks; raise heap");
+            LOG.warn("the heap is nearly full, so members bear silence for syncTicks and not for one tick; raise heap");
         }
         fullAt = OptionalLong.of(nanos.getAsLong());
         return true;

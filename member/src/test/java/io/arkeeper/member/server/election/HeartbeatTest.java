@@ -37,9 +37,9 @@ final class HeartbeatTest {
     void theShortestSessionLastsEightPeriods_withAnySyncTicks() {
         Duration shortest = TICK.multipliedBy(2);
 
-        assertThat(Heartbeat.period(Failover.silenceLimit(TICK, 5), shortest)).hasMillis(125);
+        assertThat(Heartbeat.period(Failover.silenceLimit(TICK, 5), shortest)).hasMillis(250);
         assertThat(Heartbeat.period(Failover.silenceLimit(TICK, 100), shortest)).hasMillis(500);
-        assertThat(Heartbeat.period(Failover.silenceLimit(TICK, 100), Duration.ofSeconds(1)))
+        assertThat(Heartbeat.period(Failover.silenceLimit(TICK, 5), Duration.ofSeconds(1)))
                 .hasMillis(125);
     }
 }

@@ -25,6 +25,7 @@ final class SilentLeaderST {
     private static final String FOLLOWER_LEAVES = "the leader has sent nothing for";
     private static final String LEADER_STEPS_DOWN = "stops leading: it has heard no majority";
     private static final Duration BEYOND_THE_LIMIT = Duration.ofMillis(3500); // and well within syncTicks
+    private static final Duration SHORT_LOSS = Duration.ofSeconds(1);
 
     @TempDir
     private Path root;
@@ -90,6 +91,30 @@ final class SilentLeaderST {
                 pauseBeyondTheLimit(ensemble, paused);
                 assertEpochStays(ensemble, before, "after a pause of " + paused);
             }
+        }
+    }
+
+    /** TCP's backoff makes the silence longer than the loss. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{stockZooKeeper: true}"})
+    @Tag("long")
+    void aShortLossOfPacketsEndsNoTerm_andDisconnectsNoClient(String values) throws Exception {
+        try (NamespaceNetwork network = NamespaceNetwork.of(3);
+                TestEnsemble ensemble = TestEnsemble.started(
+                        root, TestRelease.WITH_DEFAULT_TICKS.with(values).in(network));
+                IdleWatcher watcher = new IdleWatcher(ensemble.clientsOf(ensemble.leader()))) {
+            Set<Link> links = Link.split(Set.of(ensemble.names().indexOf(ensemble.leader())), 3);
+            Optional<Long> before = epoch(ensemble);
+            assertEpochStays(ensemble, before, "while a promise, if there is one, reaches the followers");
+
+            network.cut(links);
+            Thread.sleep(SHORT_LOSS); // the length of the fault
+            network.restore();
+
+            assertEpochStays(ensemble, before, "after the loss");
+            assertThat(watcher.seen()).isEmpty();
+        } catch (NetworkUnavailable e) {
+            abort(e.getMessage());
         }
     }
 

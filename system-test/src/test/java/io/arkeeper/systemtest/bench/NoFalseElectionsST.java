@@ -143,6 +143,11 @@ final class NoFalseElectionsST {
         }
         Duration took = Duration.between(begin, Instant.now());
         MatchResult pause = longestGcPause(gcLogged);
+        if (!plain && FULL_PERCENT < 80) {
+            checks.assertThat(Files.readString(log(leader)))
+                    .as("the leader's log, which says when the short limit of silence is off")
+                    .doesNotContain("the heap is nearly full");
+        }
         double full = Math.min(livePercent(leader), livePercent(follower));
         int complete = snapshots.size() - snapshotsBefore - steady.size(); // the last of each may not be
 
@@ -260,8 +265,11 @@ final class NoFalseElectionsST {
         if (plain) {
             command.command().add(1, gcLog);
         }
-        return Server.start(
-                command, Commands.address(SUBNET, ordinal), work.resolve("%s-%d.log".formatted(side(), ordinal)));
+        return Server.start(command, Commands.address(SUBNET, ordinal), log(ordinal));
+    }
+
+    private Path log(int ordinal) {
+        return work.resolve("%s-%d.log".formatted(side(), ordinal));
     }
 
     private void awaitAll() throws IOException {

@@ -138,9 +138,9 @@ final class TlsIT {
         }
     }
 
-    /** The exit code of a client that connects from another pod without TLS. */
+    /** The exit code of a client that connects from another pod without TLS. DNS lags behind a restart. */
     private static int plaintextCreate(Namespace namespace, String path) {
-        String host = RELEASE + "-zookeeper-0." + RELEASE + "-zookeeper-headless:2181";
+        String host = namespace.field("pod/" + RELEASE + "-zookeeper-0", ".status.podIP") + ":2181";
         return cluster.tryKubectl(
                         "-n",
                         namespace.name(),

@@ -40,13 +40,8 @@ public final class BundleBuilder {
      * Builds the parts, except those in the cache.
      *
      * @param space checked first, because a build that runs out of disk space wastes a minute
+     * @param check can refuse the image before the other parts are built
      */
-    public static BundleContent build(BundleRequest request, BundleWriter.Space space, ImageProgress progress)
-            throws IOException {
-        return build(request, space, progress, _ -> {});
-    }
-
-    /** The same, with a check that can refuse the image before the other parts are built. */
     public static BundleContent build(
             BundleRequest request, BundleWriter.Space space, ImageProgress progress, Consumer<ImageResult> check)
             throws IOException {

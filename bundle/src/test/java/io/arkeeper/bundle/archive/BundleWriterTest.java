@@ -103,7 +103,7 @@ final class BundleWriterTest {
 
         refused(
                 () -> BundleBuilder.build(
-                        request, folder -> folder.equals(temporary) ? 1 << 20 : 1 << 30, new SilentProgress()),
+                        request, folder -> folder.equals(temporary) ? 1 << 20 : 1 << 30, new SilentProgress(), _ -> {}),
                 BundleFailure.Kind.STORAGE,
                 "the build needs 256.0 MiB, %s has room for 1.0 MiB".formatted(temporary));
         refused(

@@ -231,7 +231,8 @@ class RealBundleIT {
                 Path.of(".."));
         new BundleWriter(BundleWriter.Space.OF_THE_FILE_SYSTEM)
                 .create(
-                        BundleBuilder.build(request, BundleWriter.Space.OF_THE_FILE_SYSTEM, new SilentProgress()),
+                        BundleBuilder.build(
+                                request, BundleWriter.Space.OF_THE_FILE_SYSTEM, new SilentProgress(), _ -> {}),
                         Optional.empty(),
                         Optional.empty(),
                         output);

@@ -75,12 +75,8 @@ public sealed interface RecoveryPlan {
     /**
      * @param members by pod, every pod there is or should be
      * @param choices of the operator
+     * @param unapplied the transactions that members cannot apply
      */
-    static RecoveryPlan of(SortedMap<String, DiskReport> members, OperatorChoices choices) {
-        return of(members, choices, Unapplied.NONE);
-    }
-
-    /** The same where members cannot apply transactions. */
     static RecoveryPlan of(SortedMap<String, DiskReport> members, OperatorChoices choices, Unapplied unapplied) {
         return new Decision(members, choices, unapplied).plan();
     }

@@ -13,8 +13,6 @@ import java.util.Optional;
  */
 public record Unapplied(Map<String, ApplyFailure> byPod, Optional<Long> named) {
 
-    public static final Unapplied NONE = new Unapplied(Map.of(), Optional.empty());
-
     public Unapplied {
         byPod = Map.copyOf(byPod);
     }

@@ -30,6 +30,10 @@ final class RecoveryPlanTest {
     private static final DiskReport DOWN = new Silent("no answer");
     private static final DiskReport EMPTY = new Empty();
 
+    private static RecoveryPlan plan(SortedMap<String, DiskReport> members, OperatorChoices choices) {
+        return RecoveryPlan.of(members, choices, new Unapplied(Map.of(), Optional.empty()));
+    }
+
     private static EnsembleConfig config(int voters) {
         return new Topology("test", "zk", "zk-headless", "cluster.local", Ports.DEFAULT, voters).initialConfig();
     }
@@ -122,14 +126,13 @@ final class RecoveryPlanTest {
     void theOneDiskThatIsLeftIsTaken() {
         DiskSummary left = disk(2, 3, 4, E1 + 7, E1 + 7, true);
 
-        assertThat(RecoveryPlan.of(members(EMPTY, EMPTY, new Holds(left, false)), OperatorChoices.NONE))
+        assertThat(plan(members(EMPTY, EMPTY, new Holds(left, false)), OperatorChoices.NONE))
                 .isEqualTo(new Reform(left, List.of(), 4, List.of()));
     }
 
     @Test
     void noRecoveryWhileAMemberServes() {
-        assertThat(RecoveryPlan.of(
-                        members(new Holds(disk(0, 3, 1, E1, E1, true), true), EMPTY, EMPTY), OperatorChoices.NONE))
+        assertThat(plan(members(new Holds(disk(0, 3, 1, E1, E1, true), true), EMPTY, EMPTY), OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.NOT_NEEDED,
                         "zk-0 serves as part of a quorum, so there is nothing to recover: members that are down or"
@@ -143,14 +146,14 @@ final class RecoveryPlanTest {
         SortedMap<String, DiskReport> members = members(EMPTY, EMPTY, new Holds(voters, false));
         members.put(ahead.pod(), new Holds(ahead, false));
 
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
+        assertThat(plan(members, OperatorChoices.NONE))
                 .isInstanceOfSatisfying(
                         Refuse.class, refuse -> assertThat(refuse.kind()).isEqualTo(Why.CHOICE_MISSING));
-        assertThat(RecoveryPlan.of(members, accepting("zk-2"))).isInstanceOfSatisfying(Reform.class, reform -> {
+        assertThat(plan(members, accepting("zk-2"))).isInstanceOfSatisfying(Reform.class, reform -> {
             assertThat(reform.from()).isEqualTo(voters);
             assertThat(reform.setAside()).containsExactly(ahead);
         });
-        assertThat(RecoveryPlan.of(members, accepting(ahead.pod())))
+        assertThat(plan(members, accepting(ahead.pod())))
                 .isEqualTo(new Refuse(
                         Why.WRONG_CHOICE,
                         "zk-observer-0 is an observer, which never votes and cannot start an ensemble; the best"
@@ -162,7 +165,7 @@ final class RecoveryPlanTest {
         SortedMap<String, DiskReport> members = members(EMPTY, EMPTY, EMPTY);
         members.put("zk-observer-0", new Holds(observing(E1), false));
 
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
+        assertThat(plan(members, OperatorChoices.NONE))
                 .isInstanceOfSatisfying(
                         Refuse.class, refuse -> assertThat(refuse.kind()).isEqualTo(Why.NOTHING_LEFT));
     }
@@ -184,7 +187,7 @@ final class RecoveryPlanTest {
 
     @Test
     void aMajorityOfDisksNeedsNoRecovery() {
-        assertThat(RecoveryPlan.of(members(data(0, E1), data(1, E1), EMPTY), OperatorChoices.NONE))
+        assertThat(plan(members(data(0, E1), data(1, E1), EMPTY), OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.NOT_NEEDED,
                         "2 of 3 voters hold data, which is a majority: they elect a leader by themselves. Run"
@@ -195,12 +198,12 @@ final class RecoveryPlanTest {
     void aSilentMemberMayCompleteAQuorumUntilItIsDeclaredLost() {
         SortedMap<String, DiskReport> members = members(data(0, E1), DOWN, EMPTY);
 
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
+        assertThat(plan(members, OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "zk-1 does not answer, and with the data that it may hold there could still be a quorum."
                                 + " Bring it back; only if a volume is permanently lost, add --lost zk-1"));
-        assertThat(RecoveryPlan.of(members, lost("zk-1"))).isInstanceOf(Reform.class);
+        assertThat(plan(members, lost("zk-1"))).isInstanceOf(Reform.class);
     }
 
     /**
@@ -211,14 +214,14 @@ final class RecoveryPlanTest {
     void aSilentMemberCountsAlsoWhereNoRemainingVolumeKnowsIt() {
         SortedMap<String, DiskReport> five = members(data(0, E1 + 1), EMPTY, EMPTY, DOWN, DOWN);
 
-        assertThat(RecoveryPlan.of(five, OperatorChoices.NONE))
+        assertThat(plan(five, OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "zk-3, zk-4 do not answer, and with the data that they may hold there could still be a"
                                 + " quorum. Bring them back; only if a volume is permanently lost, add --lost zk-3"
                                 + " --lost zk-4"));
-        assertThat(RecoveryPlan.of(five, lost("zk-3", "zk-4"))).isInstanceOf(Reform.class);
-        assertThat(RecoveryPlan.of(members(data(0, E1 + 1), EMPTY, EMPTY, DOWN), accepting("zk-0")))
+        assertThat(plan(five, lost("zk-3", "zk-4"))).isInstanceOf(Reform.class);
+        assertThat(plan(members(data(0, E1 + 1), EMPTY, EMPTY, DOWN), accepting("zk-0")))
                 .as("two of four are no quorum")
                 .isInstanceOf(Reform.class);
     }
@@ -243,10 +246,10 @@ final class RecoveryPlanTest {
                 Map.of("x-observer-0", new Holds(left, false), "x-observer-1", EMPTY, "x-observer-2", EMPTY));
 
         members.putAll(Map.of("x-observer-observer-0", DOWN, "x-observer-observer-1", DOWN));
-        assertThat(RecoveryPlan.of(members, accepting("x-observer-0"))).isInstanceOf(Reform.class);
+        assertThat(plan(members, accepting("x-observer-0"))).isInstanceOf(Reform.class);
 
         members.putAll(Map.of("x-observer-3", DOWN, "x-observer-4", DOWN));
-        assertThat(RecoveryPlan.of(members, accepting("x-observer-0"))).isInstanceOf(Refuse.class);
+        assertThat(plan(members, accepting("x-observer-0"))).isInstanceOf(Refuse.class);
     }
 
     /** When it returns, the new leader truncates its log, and no copy is made. */
@@ -256,24 +259,23 @@ final class RecoveryPlanTest {
         SortedMap<String, DiskReport> members = members(new Holds(left, false), EMPTY, EMPTY, EMPTY, DOWN);
         String loss = "zk-4 does not answer: transactions that only it holds are lost when it joins again";
 
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
+        assertThat(plan(members, OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING, loss + ". Bring back zk-4, or accept the loss with --accept-loss"));
-        assertThat(RecoveryPlan.of(members, accepting("zk-0")))
-                .isEqualTo(new Reform(left, List.of(), 1, List.of(loss)));
-        assertThat(RecoveryPlan.of(members, lost("zk-4"))).isEqualTo(new Reform(left, List.of(), 1, List.of()));
+        assertThat(plan(members, accepting("zk-0"))).isEqualTo(new Reform(left, List.of(), 1, List.of(loss)));
+        assertThat(plan(members, lost("zk-4"))).isEqualTo(new Reform(left, List.of(), 1, List.of()));
     }
 
     @Test
     void aMemberThatAnswersIsNotLost_andAnUnknownPodIsRefused() {
         SortedMap<String, DiskReport> members = members(data(0, E1), EMPTY, EMPTY);
 
-        assertThat(RecoveryPlan.of(members, lost("zk-1")))
+        assertThat(plan(members, lost("zk-1")))
                 .isEqualTo(new Refuse(
                         Why.WRONG_CHOICE, "zk-1 answers, so its volume is not lost; leave out --lost" + " zk-1"));
-        assertThat(RecoveryPlan.of(members, from("zk-7")))
+        assertThat(plan(members, from("zk-7")))
                 .isEqualTo(new Refuse(Why.WRONG_CHOICE, "no member is called zk-7, there are zk-0, zk-1, zk-2"));
-        assertThat(RecoveryPlan.of(members, from("zk-1")))
+        assertThat(plan(members, from("zk-1")))
                 .isEqualTo(new Refuse(Why.WRONG_CHOICE, "zk-1 holds no data; the best volume is that of zk-0"));
     }
 
@@ -281,8 +283,8 @@ final class RecoveryPlanTest {
     void aVoterWhosePodIsNotThereAnyMoreCanBeDeclaredLost() {
         SortedMap<String, DiskReport> members = members(new Holds(disk(0, 3, 1, E1, E1, true), false));
 
-        assertThat(RecoveryPlan.of(members, lost("zk-1"))).isInstanceOf(Refuse.class);
-        assertThat(RecoveryPlan.of(members, lost("zk-1", "zk-2"))).isInstanceOf(Reform.class);
+        assertThat(plan(members, lost("zk-1"))).isInstanceOf(Refuse.class);
+        assertThat(plan(members, lost("zk-1", "zk-2"))).isInstanceOf(Reform.class);
     }
 
     @Test
@@ -290,7 +292,7 @@ final class RecoveryPlanTest {
         DiskSummary older = disk(0, 5, 3, E1 + 9, E1 + 9, true);
         DiskSummary newer = disk(4, 5, 4, E1 + 2, E1 + 2, true);
 
-        assertThat(RecoveryPlan.of(
+        assertThat(plan(
                         members(new Holds(older, false), EMPTY, EMPTY, EMPTY, new Holds(newer, false)),
                         OperatorChoices.NONE))
                 .isEqualTo(new Reform(newer, List.of(older), 4, List.of()));
@@ -305,12 +307,11 @@ final class RecoveryPlanTest {
         String loss = "zk-4 reaches epoch 4, 0x100000002, further than zk-0 with epoch 3, 0x100000009: transactions"
                 + " that only it holds are lost";
 
-        assertThat(RecoveryPlan.of(members, from("zk-0")))
+        assertThat(plan(members, from("zk-0")))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         loss + ". Choose the other volume with --from, or accept the loss with --accept-loss"));
-        assertThat(RecoveryPlan.of(members, accepting("zk-0")))
-                .isEqualTo(new Reform(older, List.of(newer), 4, List.of(loss)));
+        assertThat(plan(members, accepting("zk-0"))).isEqualTo(new Reform(older, List.of(newer), 4, List.of(loss)));
     }
 
     @Test
@@ -319,8 +320,8 @@ final class RecoveryPlanTest {
         DiskSummary damaged = disk(1, 3, 1, E1 + 2, E1 + 8, false);
         SortedMap<String, DiskReport> members = members(new Holds(whole, false), new Holds(damaged, false), EMPTY);
 
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE)).isInstanceOf(Refuse.class);
-        assertThat(RecoveryPlan.of(members, new OperatorChoices(Optional.empty(), true, Set.of())))
+        assertThat(plan(members, OperatorChoices.NONE)).isInstanceOf(Refuse.class);
+        assertThat(plan(members, new OperatorChoices(Optional.empty(), true, Set.of())))
                 .isInstanceOf(Reform.class)
                 .extracting(plan -> ((Reform) plan).setAside())
                 .isEqualTo(List.of(damaged));
@@ -328,12 +329,12 @@ final class RecoveryPlanTest {
 
     @Test
     void whereNoDiskIsOfAnyUseNothingIsDone() {
-        assertThat(RecoveryPlan.of(members(EMPTY, EMPTY, EMPTY), OperatorChoices.NONE))
+        assertThat(plan(members(EMPTY, EMPTY, EMPTY), OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.NOTHING_LEFT,
                         "no member that answers holds data; bring back a volume with data, for example from a"
                                 + " volume snapshot"));
-        assertThat(RecoveryPlan.of(members(new Holds(disk(0, 1, 1, E1, E1 + 4, false), false)), OperatorChoices.NONE))
+        assertThat(plan(members(new Holds(disk(0, 1, 1, E1, E1 + 4, false), false)), OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.NOTHING_LEFT,
                         "no ensemble can be formed from the remaining volumes (zk-0: log.1 at byte 16: bad); bring"
@@ -367,7 +368,7 @@ final class RecoveryPlanTest {
                 Optional.empty(),
                 Optional.empty());
 
-        assertThat(RecoveryPlan.of(
+        assertThat(plan(
                         members(new Holds(chosen, false), new Holds(promised, false), EMPTY, EMPTY, EMPTY),
                         OperatorChoices.NONE))
                 .isInstanceOf(Reform.class)
@@ -381,18 +382,18 @@ final class RecoveryPlanTest {
         DiskSummary stray = of("00000000000000f2", disk(1, 3, 9, 9 * E1, 9 * E1, true));
         SortedMap<String, DiskReport> members = members(new Holds(ours, false), new Holds(stray, false), EMPTY);
 
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE))
+        assertThat(plan(members, OperatorChoices.NONE))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "the volumes belong to different ensembles (zk-0 to 00000000000000f1; zk-1 to"
                                 + " 00000000000000f2), which cannot be compared; name the pod whose volume to use"
                                 + " with --from"));
-        assertThat(RecoveryPlan.of(members, from("zk-0")))
+        assertThat(plan(members, from("zk-0")))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "zk-1 belongs to another ensemble, 00000000000000f2: its data is moved aside."
                                 + " Choose the other volume with --from, or accept the loss with --accept-loss"));
-        assertThat(RecoveryPlan.of(members, accepting("zk-0")))
+        assertThat(plan(members, accepting("zk-0")))
                 .isEqualTo(new Reform(
                         ours,
                         List.of(stray),
@@ -422,7 +423,7 @@ final class RecoveryPlanTest {
         for (List<DiskReport> world : worlds()) {
             for (OperatorChoices choices : everyWord()) {
                 SortedMap<String, DiskReport> members = members(world.toArray(DiskReport[]::new));
-                if (RecoveryPlan.of(members, choices) instanceof Reform reform) {
+                if (plan(members, choices) instanceof Reform reform) {
                     check(members, choices, reform);
                 }
                 worlds++;

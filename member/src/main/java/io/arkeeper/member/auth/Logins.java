@@ -19,10 +19,6 @@ public record Logins(
         Optional<Members> members,
         KnownApplications applications) {
 
-    public static Logins none() {
-        return new Logins(Optional.empty(), Optional.empty(), Optional.empty(), KnownApplications.none());
-    }
-
     /** Whether there are logins beside those of applications. */
     public boolean areConfigured() {
         return users.isPresent() || kerberos.isPresent() || members.isPresent();

@@ -48,8 +48,8 @@ public final class TestPeers {
 
     public static PeerOptions options(ForeignEnsembles foreign, Predicate<InetAddress> fenced) {
         SuperuserSessions superusers = new SuperuserSessions("test", System::nanoTime, new SecureRandom(), _ -> {});
-        ProcessContext context =
-                new ProcessContext(Optional.empty(), Logins.none(), superusers, Limits.DEFAULT, fenced, false);
+        Logins none = new Logins(Optional.empty(), Optional.empty(), Optional.empty(), KnownApplications.none());
+        ProcessContext context = new ProcessContext(Optional.empty(), none, superusers, Limits.DEFAULT, fenced, false);
         return new PeerOptions(
                 Optional.empty(),
                 foreign,

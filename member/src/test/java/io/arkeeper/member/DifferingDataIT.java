@@ -74,6 +74,29 @@ final class DifferingDataIT {
         assertThat(members.get(2).get("/api/v1/member").body()).doesNotContain("differ");
     }
 
+    @Test
+    void aMemberWhoseDataAreACopy_alsoNoticesADifference() throws Exception {
+        members.getLast().create(PATH, "right");
+        members.getFirst().close();
+        TestMember copy = TestMember.start(TestMember.settings(root.resolve("new volumes"), 0, 3));
+        members.set(0, copy);
+        copy.awaitReady(DEADLINE);
+        members.get(1).close();
+        await().atMost(DEADLINE)
+                .ignoreExceptions()
+                .until(() -> members.getLast().read(PATH), "right"::equals);
+        members.getLast().close();
+        change(VolumeLayout.of(root.resolve("zk-2"), Optional.empty()), "wrong");
+        members.set(2, start(2)); // it leads, because it has all transactions and the higher id
+        members.getLast().awaitReady(DEADLINE);
+        copy.awaitReady(DEADLINE);
+
+        assertThat(copy.read(PATH)).isEqualTo("right");
+        await().atMost(DEADLINE)
+                .untilAsserted(
+                        () -> assertThat(copy.get("/readyz").body()).contains("its data differ from the leader's"));
+    }
+
     /** Saves the data with another value, as of the last transaction there is. */
     private static long change(DatabaseFiles files, String value) throws IOException, KeeperException {
         FileTxnSnapLog log = new FileTxnSnapLog(

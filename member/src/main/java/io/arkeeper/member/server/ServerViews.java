@@ -45,7 +45,7 @@ final class ServerViews {
                         ? 0
                         : server.getServerCnxnFactory().getNumAliveConnections(),
                 server == null ? 0 : server.getZKDatabase().getNodeCount(),
-                peer.database().orElseThrow().differsSince());
+                peer.database().orElseThrow().tree().differsSince());
     }
 
     static LeaderView ofLeader(QuorumPeer peer, Leader leader, Collection<MemberId> asked) {

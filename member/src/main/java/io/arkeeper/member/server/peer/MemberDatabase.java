@@ -11,7 +11,6 @@ import io.arkeeper.member.server.files.NotApplied;
 import io.arkeeper.member.server.hold.AppliedRequest;
 import io.arkeeper.member.server.limits.BytesByZxid;
 import io.arkeeper.member.server.limits.HeapUse;
-import io.arkeeper.member.server.store.AccountedTree;
 import io.arkeeper.member.server.store.DigestComparison;
 import io.arkeeper.member.server.store.TxnSize;
 import io.arkeeper.member.server.store.VolumeKeeper;
@@ -26,7 +25,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.locks.Lock;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.NoNodeException;
@@ -77,8 +75,8 @@ public final class MemberDatabase extends ZKDatabase {
         return watchLimit;
     }
 
-    public AccountedTree tree() {
-        return (AccountedTree) getDataTree();
+    public DigestComparison tree() {
+        return (DigestComparison) getDataTree();
     }
 
     /** Call it before a client is served, so that the paths of removed applications are protected from its first request on. */
@@ -93,11 +91,6 @@ public final class MemberDatabase extends ZKDatabase {
     @Override
     public DataTree createDataTree() {
         return new DigestComparison();
-    }
-
-    /** The transaction after which the data first differed from the leader's, empty if they agree. */
-    public OptionalLong differsSince() {
-        return ((DigestComparison) getDataTree()).differsSince();
     }
 
     @Override
@@ -265,6 +258,7 @@ public final class MemberDatabase extends ZKDatabase {
     public long loadDataBase() throws IOException {
         try {
             long zxid = super.loadDataBase();
+            tree().caughtUp();
             volume().loaded(() -> tree().storedBytes());
             return zxid;
         } catch (NotApplied e) {

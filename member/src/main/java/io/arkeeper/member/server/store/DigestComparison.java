@@ -11,25 +11,44 @@ import org.slf4j.LoggerFactory;
  * A tree that records since when its data differ from the leader's.
  *
  * <p>Each transaction carries the digest that the leader's data have after it. ZooKeeper compares, counts what does not
- * match and continues to serve.
+ * match and continues to serve. A snapshot taken during writes has parts of later transactions, so a difference counts
+ * only if it is still there when the tree has {@link #caughtUp}.
  */
 public final class DigestComparison extends AccountedTree {
 
     private static final Logger LOG = LoggerFactory.getLogger(DigestComparison.class);
 
     private volatile long differsSince; // 0, which is no transaction, while the data agree
+    private volatile boolean hasCaughtUp;
 
     /** The transaction after which the data first differed, empty if they agree. */
     public OptionalLong differsSince() {
-        long zxid = differsSince;
+        long zxid = hasCaughtUp ? differsSince : 0;
         return zxid == 0 ? OptionalLong.empty() : OptionalLong.of(zxid);
+    }
+
+    /** Call it after the transactions that follow a snapshot, from the log or from the leader. */
+    public void caughtUp() {
+        if (!hasCaughtUp) {
+            hasCaughtUp = true;
+            differsSince().ifPresent(zxid -> report(zxid, true));
+        }
     }
 
     @Override
     public void reportDigestMismatch(long zxid) {
-        super.reportDigestMismatch(zxid);
-        if (differsSince == 0) {
+        boolean isFirst = differsSince == 0;
+        if (isFirst) {
             differsSince = zxid;
+        }
+        if (hasCaughtUp) {
+            report(zxid, isFirst);
+        }
+    }
+
+    private void report(long zxid, boolean isFirst) {
+        super.reportDigestMismatch(zxid);
+        if (isFirst) {
             LOG.error(
                     "the data differ from the leader's since transaction 0x{}, so clients can read other values here"
                             + " than from other members; have the leader send a full copy with 'arkeeper member resync'",

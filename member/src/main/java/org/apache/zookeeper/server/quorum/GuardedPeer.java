@@ -190,6 +190,7 @@ public class GuardedPeer extends QuorumPeer {
     public void setZabState(ZabState state) {
         super.setZabState(state);
         if (state == ZabState.BROADCAST) {
+            database().ifPresent(database -> database.tree().caughtUp());
             served = true;
             inTerm = true;
             if (leader instanceof GuardedLeader own) {

@@ -3,6 +3,8 @@ package io.arkeeper.member.server.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -34,6 +36,7 @@ final class DigestComparisonTest {
 
     @Test
     void itKnowsSinceWhenItsDataDifferUntilTheyAgreeAgain() {
+        followers.caughtUp();
         both(OpCode.create, created("/a", "1"), created("/a", "1"));
         assertThat(followers.differsSince()).isEmpty();
 
@@ -43,5 +46,33 @@ final class DigestComparisonTest {
 
         both(OpCode.delete, new DeleteTxn("/b"), new DeleteTxn("/b"));
         assertThat(followers.differsSince()).isEmpty();
+    }
+
+    @Test
+    void aDifferenceThatEndsBeforeItHasCaughtUp_isNotReported() {
+        List<Long> counted = new ArrayList<>();
+        followers.addDigestWatcher(counted::add);
+
+        both(OpCode.create, created("/b", "1"), created("/b", "2"));
+        assertThat(followers.differsSince()).isEmpty();
+        both(OpCode.delete, new DeleteTxn("/b"), new DeleteTxn("/b"));
+        followers.caughtUp();
+
+        assertThat(followers.differsSince()).isEmpty();
+        assertThat(counted).isEmpty();
+    }
+
+    @Test
+    void aDifferenceThatRemains_isReportedOnce_withoutAFurtherTransaction() {
+        List<Long> counted = new ArrayList<>();
+        followers.addDigestWatcher(counted::add);
+
+        both(OpCode.create, created("/b", "1"), created("/b", "2"));
+        both(OpCode.create, created("/c", "1"), created("/c", "1"));
+        followers.caughtUp();
+        followers.caughtUp();
+
+        assertThat(followers.differsSince()).hasValue(0x100000001L);
+        assertThat(counted).containsExactly(0x100000001L);
     }
 }

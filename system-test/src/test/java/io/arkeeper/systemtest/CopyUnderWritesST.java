@@ -1,0 +1,65 @@
+package io.arkeeper.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.arkeeper.systemtest.bench.Znodes;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The copy that a leader sends while clients write has parts of the transactions that follow it. */
+final class CopyUnderWritesST {
+
+    private static final int THOUSANDS_OF_ZNODES = 30;
+    private static final String ZOOKEEPERS_LINE = "First digest mismatch";
+
+    @TempDir
+    private Path root;
+
+    private final AtomicBoolean isDone = new AtomicBoolean();
+
+    @Test
+    void aMemberWithANewVolume_reportsNoDifference() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 3);
+                ZooKeeper client = TestEnsemble.connect(ensemble.clientsOf(ensemble.leader()));
+                ExecutorService threads = Executors.newSingleThreadExecutor()) {
+            Znodes.create(client, THOUSANDS_OF_ZNODES * 1000, 100);
+            String follower = ensemble.anyFollower();
+            Future<?> writes = threads.submit(() -> {
+                for (int write = 0; !isDone.get(); write++) {
+                    client.setData("/p" + write % THOUSANDS_OF_ZNODES, new byte[0], -1);
+                }
+                return null;
+            });
+            try {
+                await("a copy is ahead of its transactions")
+                        .pollInSameThread()
+                        .atMost(Duration.ofMinutes(3))
+                        .until(() -> logAfterANewVolume(ensemble, follower).contains(ZOOKEEPERS_LINE));
+            } finally {
+                isDone.set(true);
+            }
+            writes.get();
+
+            assertThat(ensemble.sum("digest_mismatches_count"))
+                    .as("what the alert ZooKeeperDataDiffer reads")
+                    .isZero();
+            assertThat(ensemble.log(follower)).doesNotContain("the data differ");
+        }
+    }
+
+    private static String logAfterANewVolume(TestEnsemble ensemble, String pod) throws Exception {
+        ensemble.stop(pod);
+        ensemble.wipe(pod);
+        ensemble.pods().start(pod);
+        ensemble.awaitReady();
+        return ensemble.log(pod);
+    }
+}

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.apache.zookeeper.Login;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
@@ -197,6 +198,19 @@ public final class ServerAccess {
         synchronized (cache) {
             return List.copyOf(cache.longKeyMap.values());
         }
+    }
+
+    /**
+     * A snapshot lists its ACLs before its znodes, so a znode can have the number of a later one. ZooKeeper fails on that
+     * znode, or gives the number to another ACL. Here it permits nothing until the transaction with its ACL is replayed.
+     */
+    public static void replaceUnknownAcls(DataTree tree, Set<Map.Entry<String, DataNode>> nodes) {
+        ReferenceCountedACLCache cache = tree.getReferenceCountedAclCache();
+        nodes.stream()
+                .map(Map.Entry::getValue)
+                .filter(node -> node.acl != -1 && !cache.longKeyMap.containsKey(node.acl))
+                .toList() // before a number is given out
+                .forEach(node -> node.acl = cache.convertAcls(List.of(new ACL(0, ZooDefs.Ids.ANYONE_ID_UNSAFE))));
     }
 
     public static boolean hasAcl(DataTree tree, List<ACL> acl) {

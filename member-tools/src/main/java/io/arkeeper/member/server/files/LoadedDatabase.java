@@ -29,7 +29,7 @@ public record LoadedDatabase(long znodes, long treeDigest, Digest digest, long f
     public static LoadedDatabase of(DatabaseFiles files, DatabaseState state, long fromZxid, long toZxid)
             throws IOException {
         System.setProperty("zookeeper.extendedTypesEnabled", "true"); // as in every member
-        DataTree tree = new DataTree();
+        DataTree tree = new FuzzyTree();
         long snapshot =
                 Math.max(0, new CheckedSnapshots(files.snapshots().toFile()).deserialize(tree, new HashMap<>()));
         LongSummaryStatistics counts = new LongSummaryStatistics();

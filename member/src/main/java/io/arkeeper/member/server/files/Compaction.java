@@ -38,7 +38,7 @@ public final class Compaction {
 
     private final DatabaseFiles files;
     private final LogHoles holes;
-    private final DataTree tree = new DataTree();
+    private final DataTree tree = new FuzzyTree();
     private final Map<Long, Integer> sessions = new ConcurrentHashMap<>();
 
     private Compaction(DatabaseFiles files) {

@@ -15,8 +15,6 @@ import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.TxnLogEntry;
 import org.apache.zookeeper.server.persistence.FileSnap;
@@ -125,40 +123,5 @@ public final class ReplayedTree {
                         Map.of(),
                         directory.resolve(Util.makeSnapshotName(zxid)).toFile(),
                         true);
-    }
-
-    /**
-     * A snapshot may hold a later znode of the same path than a transaction means. ZooKeeper keeps its children without
-     * a parent then, and never links them again. Here they go, and later transactions create them anew.
-     */
-    private static final class FuzzyTree extends DataTree {
-
-        @Override
-        public void createNode(
-                String path,
-                byte[] data,
-                List<ACL> acl,
-                long owner,
-                int parentCVersion,
-                long zxid,
-                long time,
-                Stat stat)
-                throws KeeperException.NoNodeException, KeeperException.NodeExistsException {
-            if (getNode(path) != null) {
-                deleteNode(path, 0);
-            }
-            super.createNode(path, data, acl, owner, parentCVersion, zxid, time, stat);
-        }
-
-        @Override
-        public void deleteNode(String path, long zxid) throws KeeperException.NoNodeException {
-            DataNode node = getNode(path);
-            if (node != null) {
-                for (String child : List.copyOf(node.getChildren())) {
-                    deleteNode(path + "/" + child, zxid);
-                }
-            }
-            super.deleteNode(path, zxid);
-        }
     }
 }

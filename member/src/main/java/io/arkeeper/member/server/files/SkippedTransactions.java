@@ -73,7 +73,7 @@ public final class SkippedTransactions {
     }
 
     private static void rewrite(DatabaseFiles files, Collection<Long> zxids, long epoch) throws IOException {
-        DataTree tree = new DataTree();
+        DataTree tree = new FuzzyTree();
         ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
         CheckedReplay replay = new SkippingReplay(files, Set.copyOf(zxids));
         Path snapshot;

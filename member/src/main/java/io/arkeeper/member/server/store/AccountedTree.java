@@ -2,6 +2,7 @@ package io.arkeeper.member.server.store;
 
 import io.arkeeper.core.ZnodeCost;
 import io.arkeeper.core.report.LoadReport.LargeZnode;
+import io.arkeeper.member.server.files.FuzzyTree;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
 import io.arkeeper.member.server.tree.ChildNames;
 import java.io.IOException;
@@ -141,6 +142,7 @@ public class AccountedTree extends CountingTree {
 
     @Override
     public void deleteNode(String path, long zxid) throws NoNodeException {
+        FuzzyTree.deleteChildren(this, path, zxid);
         DataNode node = getNode(path);
         long ofAcl = ownAclBytes(node);
         synchronized (subtrees) {
@@ -201,6 +203,7 @@ public class AccountedTree extends CountingTree {
             nodes.afterEachPut((_, _) -> {});
             loadedBytes = 0;
         }
+        ServerAccess.replaceUnknownAcls(this, nodes.entrySet());
         countAcls();
     }
 

@@ -1,0 +1,119 @@
+package io.arkeeper.member.server.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.member.server.files.FuzzyTree;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.OutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.DeleteTxn;
+import org.apache.zookeeper.txn.SetACLTxn;
+import org.apache.zookeeper.txn.SetDataTxn;
+import org.apache.zookeeper.txn.TxnHeader;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A snapshot taken during random writes, and the transactions since its start, give the leader's tree. */
+final class FuzzyReplayTest {
+
+    private record Transaction(TxnHeader header, Record body) {}
+
+    static Stream<Supplier<DataTree>> trees() {
+        return Stream.of(DigestComparison::new, FuzzyTree::new);
+    }
+
+    @ParameterizedTest
+    @MethodSource("trees")
+    void theReplayEndsWithTheLeadersTree(Supplier<DataTree> trees) throws IOException {
+        for (int seed = 0; seed < 500; seed++) {
+            BusyLeader leader = new BusyLeader(new Random(seed));
+            leader.write(60);
+            leader.log.clear();
+            ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+            leader.serialize(BinaryOutputArchive.getArchive(snapshot), "tree");
+
+            DataTree copy = trees.get();
+            copy.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(snapshot.toByteArray())), "tree");
+            leader.log.forEach(each -> copy.processTxn(each.header(), each.body()));
+
+            assertThat(listed(copy, "")).as("seed %d", seed).isEqualTo(listed(leader, ""));
+            assertThat(copy.getNodeCount()).as("seed %d", seed).isEqualTo(leader.getNodeCount());
+            assertThat(copy.getTreeDigest()).as("seed %d", seed).isEqualTo(leader.getTreeDigest());
+        }
+    }
+
+    private static Map<String, String> listed(DataTree tree, String path) {
+        DataNode node = tree.getNode(path);
+        Map<String, String> znodes = new TreeMap<>(Map.of(path, node.stat + " " + tree.getACL(node)));
+        new TreeSet<>(node.getChildren()).forEach(child -> znodes.putAll(listed(tree, path + "/" + child)));
+        return znodes;
+    }
+
+    /** Writes after each znode of its snapshot, to few paths, so that it often deletes and creates the same. */
+    private static final class BusyLeader extends DataTree {
+        private final List<Transaction> log = new ArrayList<>();
+        private final Random random;
+
+        BusyLeader(Random random) {
+            this.random = random;
+        }
+
+        @Override
+        public void serializeNodeData(OutputArchive out, String path, DataNode node) throws IOException {
+            super.serializeNodeData(out, path, node);
+            write(random.nextInt(40));
+        }
+
+        void write(int attempts) {
+            for (int attempt = 0; attempt < attempts; attempt++) {
+                String parent = List.of("", "/a", "/b", "/a/a").get(random.nextInt(4));
+                if (getNode(parent) != null) {
+                    change(getNode(parent), parent + (random.nextBoolean() ? "/a" : "/b"));
+                }
+            }
+        }
+
+        private void change(DataNode parent, String path) {
+            DataNode node = getNode(path);
+            if (node == null) {
+                int type = random.nextBoolean() ? OpCode.create : OpCode.create2;
+                commit(type, new CreateTxn(path, new byte[1], acl(), false, parent.stat.getCversion() + 1));
+            } else if (node.getChildren().isEmpty() && random.nextInt(8) > 0) {
+                commit(OpCode.delete, new DeleteTxn(path));
+            } else if (random.nextBoolean()) {
+                commit(OpCode.setData, new SetDataTxn(path, new byte[random.nextInt(9)], node.stat.getVersion() + 1));
+            } else {
+                commit(OpCode.setACL, new SetACLTxn(path, acl(), node.stat.getAversion() + 1));
+            }
+        }
+
+        private List<ACL> acl() {
+            return List.of(new ACL(Perms.ALL, new Id("sasl", "user" + random.nextInt(20))));
+        }
+
+        private void commit(int type, Record body) {
+            long zxid = lastProcessedZxid + 1;
+            log.add(new Transaction(new TxnHeader(7, 1, zxid, zxid, type), body));
+            assertThat(processTxn(log.getLast().header(), body).err).isZero();
+        }
+    }
+}

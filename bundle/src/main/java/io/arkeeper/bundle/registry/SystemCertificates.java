@@ -37,11 +37,6 @@ public record SystemCertificates(Map<String, String> environment, List<Path> usu
         return new SystemCertificates(environment, USUAL.stream().map(Path::of).toList());
     }
 
-    /** No CAs of the operating system. */
-    public static SystemCertificates none() {
-        return new SystemCertificates(Map.of(), List.of());
-    }
-
     /** The existing files. Some of those in a directory may have no certificate. */
     List<Path> files() {
         List<Path> files = new ArrayList<>();

@@ -56,11 +56,6 @@ final class JarCatalog {
         return new JarCatalog(entries);
     }
 
-    boolean knows(String fileName) {
-        Matcher matcher = FILE.matcher(fileName);
-        return matcher.matches() && entry(matcher.group(1), matcher.group(2)).isPresent();
-    }
-
     Component component(String fileName, byte[] jar, String place) throws IOException {
         Matcher matcher = FILE.matcher(fileName);
         if (!matcher.matches()) {

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -176,7 +177,7 @@ final class PullTest {
         return new Registry(
                 RegistryAddress.parse(registry.host(), false),
                 Optional.empty(),
-                TrustedCertificates.of(Optional.empty(), SystemCertificates.none()),
+                TrustedCertificates.of(Optional.empty(), new SystemCertificates(Map.of(), List.of())),
                 RetryPolicy.DEFAULT,
                 pause -> {},
                 InstantSource.system());

@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +84,7 @@ abstract class PushFixture {
         return new Registry(
                 RegistryAddress.parse(host, false),
                 credentials,
-                TrustedCertificates.of(Optional.empty(), SystemCertificates.none()),
+                TrustedCertificates.of(Optional.empty(), new SystemCertificates(Map.of(), List.of())),
                 new RetryPolicy(
                         Duration.ofSeconds(2),
                         stall,

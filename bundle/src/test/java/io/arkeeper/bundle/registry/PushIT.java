@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -180,7 +181,7 @@ final class PushIT {
         return new Registry(
                 RegistryAddress.parse(host, false),
                 Optional.empty(),
-                TrustedCertificates.of(Optional.empty(), SystemCertificates.none()),
+                TrustedCertificates.of(Optional.empty(), new SystemCertificates(Map.of(), List.of())),
                 RetryPolicy.DEFAULT,
                 Pause.REAL,
                 InstantSource.system());

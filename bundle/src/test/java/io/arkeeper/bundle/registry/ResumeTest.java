@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -224,7 +225,7 @@ final class ResumeTest {
         return new Registry(
                 RegistryAddress.parse(registry.host(), false),
                 Optional.empty(),
-                TrustedCertificates.of(Optional.empty(), SystemCertificates.none()),
+                TrustedCertificates.of(Optional.empty(), new SystemCertificates(Map.of(), List.of())),
                 SHORT,
                 pause -> {},
                 InstantSource.system());

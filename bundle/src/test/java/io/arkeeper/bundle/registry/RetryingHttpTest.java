@@ -16,6 +16,7 @@ import java.nio.channels.WritableByteChannel;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,7 +44,7 @@ final class RetryingHttpTest {
     void open() throws IOException {
         listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         http = new RetryingHttp(
-                TrustedCertificates.of(Optional.empty(), SystemCertificates.none()),
+                TrustedCertificates.of(Optional.empty(), new SystemCertificates(Map.of(), List.of())),
                 POLICY,
                 pause -> {},
                 InstantSource.system());
@@ -251,7 +252,7 @@ final class RetryingHttpTest {
                 Duration.ofMillis(1));
 
         try (RetryingHttp client = new RetryingHttp(
-                TrustedCertificates.of(Optional.empty(), SystemCertificates.none()),
+                TrustedCertificates.of(Optional.empty(), new SystemCertificates(Map.of(), List.of())),
                 shortTimeouts,
                 pause -> {},
                 InstantSource.system())) {

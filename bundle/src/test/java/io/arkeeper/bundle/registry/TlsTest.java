@@ -179,10 +179,11 @@ final class TlsTest {
     void aFileWithoutCaIsReportedFirst() throws Exception {
         Path nothing = Files.writeString(directory.resolve("nothing.crt"), "nothing");
 
-        assertThatThrownBy(() -> TrustedCertificates.of(Optional.of(nothing), SystemCertificates.none()))
+        assertThatThrownBy(
+                        () -> TrustedCertificates.of(Optional.of(nothing), new SystemCertificates(Map.of(), List.of())))
                 .hasMessage("%s is not a PEM file with certificates; give the CA of your registry".formatted(nothing));
         assertThatThrownBy(() -> TrustedCertificates.of(
-                        Optional.of(directory.resolve("missing.crt")), SystemCertificates.none()))
+                        Optional.of(directory.resolve("missing.crt")), new SystemCertificates(Map.of(), List.of())))
                 .hasMessage(
                         "%s cannot be read; check the path of the CA file".formatted(directory.resolve("missing.crt")));
     }
@@ -196,7 +197,7 @@ final class TlsTest {
     }
 
     private static boolean ask(String host, Optional<Path> caFile) throws InterruptedException {
-        return ask(host, caFile, SystemCertificates.none());
+        return ask(host, caFile, new SystemCertificates(Map.of(), List.of()));
     }
 
     private static boolean ask(String host, Optional<Path> caFile, SystemCertificates system)

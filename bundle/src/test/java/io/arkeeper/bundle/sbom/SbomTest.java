@@ -196,9 +196,12 @@ class SbomTest {
         Path member = Path.of("../member/target/dist/lib");
         org.junit.jupiter.api.Assumptions.assumeTrue(Files.isDirectory(member), "the member is not built");
         try (Stream<Path> jars = Files.list(member)) {
-            assertThat(jars.map(jar -> jar.getFileName().toString()).filter(jar -> !catalog.knows(jar)))
-                    .as("jars that jars.txt does not list")
-                    .isEmpty();
+            for (Path jar : jars.toList()) {
+                assertThat(catalog.component(jar.getFileName().toString(), Files.readAllBytes(jar), "member")
+                                .licences())
+                        .as("the licence of %s in jars.txt", jar.getFileName())
+                        .isNotEmpty();
+            }
         }
     }
 

@@ -25,6 +25,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -97,9 +98,9 @@ final class RegistryServerTest {
                 InstantSource.system());
         try (RegistryServer server = start(Optional.of(tls), file.layout(), RegistryServer.Limits.DEFAULT);
                 HttpClient trusting = HttpClient.newBuilder()
-                        .sslContext(
-                                TrustedCertificates.of(Optional.of(tls.certificateFile()), SystemCertificates.none())
-                                        .context())
+                        .sslContext(TrustedCertificates.of(
+                                        Optional.of(tls.certificateFile()), new SystemCertificates(Map.of(), List.of()))
+                                .context())
                         .build();
                 HttpClient other = HttpClient.newHttpClient()) {
             HttpRequest request =

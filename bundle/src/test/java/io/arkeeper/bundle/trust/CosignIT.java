@@ -118,7 +118,7 @@ final class CosignIT {
         try (Registry client = new Registry(
                 RegistryAddress.parse(registry.host(), false),
                 Optional.empty(),
-                TrustedCertificates.of(Optional.empty(), SystemCertificates.none()),
+                TrustedCertificates.of(Optional.empty(), new SystemCertificates(Map.of(), List.of())),
                 RetryPolicy.DEFAULT,
                 Pause.REAL,
                 InstantSource.system())) {

@@ -27,17 +27,13 @@ public final class TinyBundle {
 
     private TinyBundle() {}
 
-    /** @param version of the one jar in it */
-    static Path write(Path directory, String name, String version, Optional<Path> base) throws IOException {
-        return write(directory, name, version, base, "a layer".getBytes(UTF_8));
-    }
-
     /** A bundle whose image layer is too large for one request. */
     public static Path large(Path directory, String name) throws IOException {
         return write(directory, name, "1.0", Optional.empty(), new byte[Push.PIECE + 1]);
     }
 
-    private static Path write(Path directory, String name, String version, Optional<Path> base, byte[] layer)
+    /** @param version of the one jar in it */
+    static Path write(Path directory, String name, String version, Optional<Path> base, byte[] layer)
             throws IOException {
         Path chart = Files.createDirectories(directory.resolve("chart"));
         Files.writeString(chart.resolve("Chart.yaml"), """

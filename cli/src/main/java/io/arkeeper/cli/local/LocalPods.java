@@ -134,13 +134,6 @@ public final class LocalPods implements AutoCloseable {
         return kubelet.data(pod);
     }
 
-    public void awaitReady(Duration timeout) {
-        await(
-                "every pod is ready",
-                timeout,
-                all -> all.size() == pods().size() && all.stream().allMatch(PodStatus::isReady));
-    }
-
     /**
      * Waits until the pods are as expected.
      *

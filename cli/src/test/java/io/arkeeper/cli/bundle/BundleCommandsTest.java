@@ -48,7 +48,7 @@ class BundleCommandsTest {
     }
 
     private Path bundle() throws IOException {
-        return TinyBundle.write(directory, "a.ark", "1", Optional.empty());
+        return TinyBundle.write(directory, "a.ark", "1", Optional.empty(), "a layer".getBytes(UTF_8));
     }
 
     @ParameterizedTest
@@ -232,7 +232,7 @@ class BundleCommandsTest {
     @Test
     void diffShowsTheChanges() throws IOException {
         Path before = bundle();
-        Path after = TinyBundle.write(directory, "b.ark", "2", Optional.empty());
+        Path after = TinyBundle.write(directory, "b.ark", "2", Optional.empty(), "a layer".getBytes(UTF_8));
 
         assertThat(run("diff", before, after)).isEqualTo(new BundleRun(0, "~ jar org.example:x in cli: 1 → 2\n", ""));
         assertThat(run("diff", before, before).out()).isEqualTo("no package, jar, layer or chart value differs\n");
@@ -241,7 +241,7 @@ class BundleCommandsTest {
     @Test
     void aDifferentialIsAppliedToItsBase() throws IOException {
         Path before = bundle();
-        Path after = TinyBundle.write(directory, "b.ark", "2", Optional.empty());
+        Path after = TinyBundle.write(directory, "b.ark", "2", Optional.empty(), "a layer".getBytes(UTF_8));
         Path difference = directory.resolve("d.ark");
         Path applied = directory.resolve("applied.ark");
 

@@ -50,7 +50,7 @@ final class LocalPodsIT {
     }
 
     private void startAndAwait(String... assignments) throws IOException {
-        start(assignments).awaitReady(TIMEOUT);
+        awaitReady(start(assignments));
     }
 
     private void await(String what, String pod, Predicate<PodStatus> expectation) {
@@ -95,7 +95,7 @@ final class LocalPodsIT {
 
         ensemble.stop(FIRST);
         ensemble.start(FIRST);
-        ensemble.awaitReady(TIMEOUT);
+        awaitReady(ensemble);
 
         assertThat(pid(FIRST)).isNotEqualTo(before);
         assertThat(ensemble.status(FIRST).restarts()).isZero();
@@ -122,7 +122,7 @@ final class LocalPodsIT {
 
         ensemble.status(FIRST).process().orElseThrow().kill();
         await("restarted", FIRST, pod -> pod.restarts() > 0);
-        ensemble.awaitReady(TIMEOUT);
+        awaitReady(ensemble);
 
         assertThat(ensemble.status(FIRST).restarts()).isEqualTo(1);
         assertThat(ensemble.status(FIRST).lastExit()).hasValue(137);
@@ -136,7 +136,7 @@ final class LocalPodsIT {
         signal(FIRST, "-STOP");
         await("not ready", FIRST, pod -> !pod.isReady());
         signal(FIRST, "-CONT");
-        ensemble.awaitReady(TIMEOUT);
+        awaitReady(ensemble);
     }
 
     @Test
@@ -146,7 +146,7 @@ final class LocalPodsIT {
         Files.createFile(ensemble.directory().podVolume(FIRST, "tmp").resolve("sick"));
         await("started again", FIRST, pod -> pod.restarts() == 1);
 
-        ensemble.awaitReady(TIMEOUT);
+        awaitReady(ensemble);
     }
 
     @Test
@@ -156,7 +156,7 @@ final class LocalPodsIT {
         ensemble.stop(FIRST);
         ensemble.start(FIRST);
         await("killed", FIRST, pod -> pod.lastExit().equals(OptionalInt.of(137)));
-        ensemble.awaitReady(TIMEOUT);
+        awaitReady(ensemble);
 
         assertThat(ensemble.status(FIRST).restarts()).isZero();
     }
@@ -181,7 +181,7 @@ final class LocalPodsIT {
         AtomicFile.writePrivate(hosts, "");
         ensemble.await("no pod is ready", TIMEOUT, all -> all.stream().noneMatch(PodStatus::isReady));
         AtomicFile.writePrivate(hosts, names);
-        ensemble.awaitReady(TIMEOUT);
+        awaitReady(ensemble);
     }
 
     @Test
@@ -193,5 +193,12 @@ final class LocalPodsIT {
                 .hasMessageStartingWith("not within 0 s: a miracle; the pods are:\n  " + FIRST + " ");
         assertThatThrownBy(() -> ensemble.stop("other"))
                 .hasMessage("no pod is called other, there are [" + FIRST + "]");
+    }
+
+    private static void awaitReady(LocalPods pods) {
+        pods.await(
+                "every pod is ready",
+                TIMEOUT,
+                all -> all.size() == pods.pods().size() && all.stream().allMatch(PodStatus::isReady));
     }
 }

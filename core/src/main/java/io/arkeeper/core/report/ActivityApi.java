@@ -28,12 +28,7 @@ public final class ActivityApi {
      * @param user a name that it gave, which it need not have proved
      * @param application whose login or certificate it has proved
      */
-    public record Caller(String address, Optional<String> user, Optional<String> application) implements JsonObject {
-
-        public Caller(String address, Optional<String> user) {
-            this(address, user, Optional.empty());
-        }
-    }
+    public record Caller(String address, Optional<String> user, Optional<String> application) implements JsonObject {}
 
     /**
      * A member's answer at {@link #PATH}.

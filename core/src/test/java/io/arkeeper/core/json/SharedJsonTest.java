@@ -178,7 +178,7 @@ final class SharedJsonTest {
 
     @Test
     void loadReport() {
-        Caller solr = new Caller("10.0.0.7", Optional.of("solr"));
+        Caller solr = new Caller("10.0.0.7", Optional.of("solr"), Optional.empty());
         assertWrittenAndRead(
                 "load-report",
                 LoadReport::toMap,

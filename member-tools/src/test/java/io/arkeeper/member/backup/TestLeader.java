@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.jute.Record;
@@ -43,7 +44,7 @@ final class TestLeader implements LeaderTerm, InstantSource, AutoCloseable {
     private TestLeader(Path volume, DataTree tree) throws IOException {
         this.tree = tree;
         files = new GuardedTxnSnapLog(
-                volume.resolve("log").toFile(), volume.resolve("data").toFile(), _ -> {});
+                volume.resolve("log").toFile(), volume.resolve("data").toFile(), _ -> {}, Optional.empty());
     }
 
     /** As a server loads the snapshot in a directory. */

@@ -29,7 +29,7 @@ final class ActivityTest {
     }
 
     private static Caller caller(int client) {
-        return new Caller("client" + client, Optional.empty());
+        return new Caller("client" + client, Optional.empty(), Optional.empty());
     }
 
     private void pass(int seconds) {
@@ -166,7 +166,7 @@ final class ActivityTest {
 
     @Test
     void theAnswersKeepTheirJson() {
-        Caller solr = new Caller("10.0.0.7", Optional.of("sasl:solr"));
+        Caller solr = new Caller("10.0.0.7", Optional.of("sasl:solr"), Optional.empty());
         Holdings holdings = new Holdings(
                 3,
                 4,

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class CarelessClientsTest {
     private static final long MIB = 1 << 20;
     private static final String LEADER = "myzk-zookeeper-2";
-    private static final Caller SOLR = new Caller("10.0.0.1", Optional.of("solr"));
-    private static final Caller VICTIM = new Caller("10.0.0.9", Optional.empty());
+    private static final Caller SOLR = new Caller("10.0.0.1", Optional.of("solr"), Optional.empty());
+    private static final Caller VICTIM = new Caller("10.0.0.9", Optional.empty(), Optional.empty());
     private static final String NAMED = "search/solr-0 (StatefulSet/solr) as solr";
     private static final String NORMAL = "No problem was found.";
 
@@ -183,7 +183,7 @@ final class CarelessClientsTest {
     @Test
     void aReport_masksNamesThatAreNotPlain() throws IOException {
         String path = "/dubbo/jdbc%3A%2F%2Fsa%3APLANTED";
-        Caller odd = new Caller("10.0.0.9", Optional.of("a b PLANTED"));
+        Caller odd = new Caller("10.0.0.9", Optional.of("a b PLANTED"), Optional.empty());
         size = size(90, 10);
         growth.add(new LoadReport.Growth("/token PLANTED", odd, MIB));
         large.add(new LoadReport.LargeZnode(path, 900_000, 0, 0));

@@ -48,7 +48,7 @@ final class WorkloadsTest {
     private String client(String address, int firstMinute, int lastMinute) {
         return workloads
                 .client(
-                        new Caller(address, Optional.empty()),
+                        new Caller(address, Optional.empty(), Optional.empty()),
                         NOON.plusSeconds(60L * firstMinute),
                         NOON.plusSeconds(60L * lastMinute))
                 .text();

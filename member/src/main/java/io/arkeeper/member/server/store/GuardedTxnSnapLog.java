@@ -35,11 +35,7 @@ public final class GuardedTxnSnapLog extends CheckedReplay {
     private volatile long writingSince; // 0 between writes of the log
 
     /** @param failed is told the first failure, from the thread that wrote; it must not wait for that thread */
-    public GuardedTxnSnapLog(File logs, File snapshots, Consumer<IOException> failed) throws IOException {
-        this(logs, snapshots, failed, Optional.empty());
-    }
-
-    private GuardedTxnSnapLog(File logs, File snapshots, Consumer<IOException> failed, Optional<VolumeKeeper> keeper)
+    public GuardedTxnSnapLog(File logs, File snapshots, Consumer<IOException> failed, Optional<VolumeKeeper> keeper)
             throws IOException {
         super(logs, snapshots);
         this.keeper = keeper;

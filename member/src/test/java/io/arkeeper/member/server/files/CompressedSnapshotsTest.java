@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
+import java.util.Optional;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
@@ -115,7 +116,8 @@ final class CompressedSnapshotsTest {
         File snapshots = root.resolve("data").toFile();
 
         assertThatThrownBy(() -> restore(new FileTxnSnapLog(logs, snapshots))).isInstanceOf(SnappyError.class);
-        assertThat(restore(new GuardedTxnSnapLog(logs, snapshots, _ -> {}))).isEqualTo(LAST);
+        assertThat(restore(new GuardedTxnSnapLog(logs, snapshots, _ -> {}, Optional.empty())))
+                .isEqualTo(LAST);
     }
 
     private static long restore(FileTxnSnapLog files) throws IOException {

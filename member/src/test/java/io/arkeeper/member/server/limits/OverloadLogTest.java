@@ -16,11 +16,11 @@ final class OverloadLogTest {
     void theMostFrequentClientStaysAmongMany_untilItStops() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
         OverloadLog log = new OverloadLog(now::get);
-        Caller leaking = new Caller("10.0.0.1", Optional.empty());
+        Caller leaking = new Caller("10.0.0.1", Optional.empty(), Optional.empty());
         log.add(Kind.TREE, leaking, Optional.of("/a"), 10);
         log.add(Kind.TREE, leaking, Optional.of("/b"), 20);
         for (int i = 0; i < 100; i++) {
-            log.add(Kind.TREE, new Caller("10.0.1." + i, Optional.empty()), Optional.empty(), 1);
+            log.add(Kind.TREE, new Caller("10.0.1." + i, Optional.empty(), Optional.empty()), Optional.empty(), 1);
         }
 
         assertThat(log.recent())

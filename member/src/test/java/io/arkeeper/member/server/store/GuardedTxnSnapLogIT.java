@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -104,7 +105,7 @@ final class GuardedTxnSnapLogIT {
     void nothingIsWrittenAfterAFailedWrite_soAllThatWasCommittedCanBeRead() throws IOException {
         List<IOException> told = new ArrayList<>();
         GuardedTxnSnapLog log = new GuardedTxnSnapLog(
-                disk.root().resolve("log").toFile(), disk.root().resolve("data").toFile(), told::add);
+                disk.root().resolve("log").toFile(), disk.root().resolve("data").toFile(), told::add, Optional.empty());
         appendUntilFull(log);
 
         assertThatThrownBy(() -> append(log)).hasMessage("an earlier write failed, nothing more is written");
@@ -121,7 +122,7 @@ final class GuardedTxnSnapLogIT {
     void aSnapshotThatDoesNotFitLeavesNothingBehind() throws IOException {
         List<IOException> told = new ArrayList<>();
         GuardedTxnSnapLog log = new GuardedTxnSnapLog(
-                disk.root().resolve("log").toFile(), disk.root().resolve("data").toFile(), told::add);
+                disk.root().resolve("log").toFile(), disk.root().resolve("data").toFile(), told::add, Optional.empty());
         DataTree tree = new DataTree();
         for (int node = 0; node < 100; node++) {
             tree.processTxn(

@@ -32,7 +32,12 @@ import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A snapshot taken during random writes, and the transactions since its start, give the leader's tree. */
+/**
+ * A snapshot taken during random writes, and the transactions since its start, give the leader's tree.
+ *
+ * <p>For plain ZooKeeper, add {@code DataTree::new} to the trees. It fails on an unknown ACL; with one ACL for all znodes, it
+ * loses children.
+ */
 final class FuzzyReplayTest {
 
     private record Transaction(TxnHeader header, Record body) {}

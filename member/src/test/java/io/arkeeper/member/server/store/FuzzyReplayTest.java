@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A snapshot taken during random writes, and the transactions since its start, give the leader's tree.
  *
- * <p>For plain ZooKeeper, add {@code DataTree::new} to the trees. It fails on an unknown ACL; with one ACL for all znodes, it
- * loses children.
+ * <p>For plain ZooKeeper, add {@code DataTree::new} to the trees. It fails on an unknown ACL. {@code CopyUnderWritesST} has
+ * the steps that lose a child.
  */
 final class FuzzyReplayTest {
 

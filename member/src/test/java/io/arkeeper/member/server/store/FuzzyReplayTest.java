@@ -35,8 +35,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A snapshot taken during random writes, and the transactions since its start, give the leader's tree.
  *
- * <p>For plain ZooKeeper, add {@code DataTree::new} to the trees. It fails on an unknown ACL. {@code CopyUnderWritesST} has
- * the steps that lose a child.
+ * <p>To reproduce the bug in plain ZooKeeper 3.10.0, add {@code DataTree::new} to the trees: it fails on an unknown ACL. To
+ * lose a child, let a server with empty directories join while a client creates a znode, deletes it, and creates it again
+ * with a child, as {@code CopyUnderWritesST} does.
  */
 final class FuzzyReplayTest {
 

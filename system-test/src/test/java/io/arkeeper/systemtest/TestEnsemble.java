@@ -271,6 +271,11 @@ public final class TestEnsemble implements AutoCloseable {
         return log(pod).contains("OutOfMemoryError");
     }
 
+    /** Whether one of a pod's processes has logged that its digest is not the leader's. */
+    public boolean hasHadDifferingData(String pod) {
+        return log(pod).contains("the data differ from the leader's");
+    }
+
     /** What {@code arkeeper member check} reads from a pod's volume. */
     DatabaseState check(String pod) throws IOException {
         return VolumeLayout.of(pods.data(pod), Optional.empty()).read();

@@ -80,6 +80,9 @@ final class SoakRound {
             if (ensemble.hasRunOutOfMemory(pod)) {
                 violations.add(pod + " has run out of memory");
             }
+            if (ensemble.hasHadDifferingData(pod)) {
+                violations.add(pod + " has had other data than the leader");
+            }
         }
         if (violations.isEmpty()) { // a removal that fails must not hide them
             workload.remove(ensemble.clientsOf(ensemble.pod(0)));

@@ -11,6 +11,7 @@ import io.arkeeper.cli.local.ProcessId;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.cli.local.release.VolumeSource;
+import io.arkeeper.core.HostAndPort;
 import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The pods of a {@link LocalPods} with the faults of a cluster: deleted, killed, paused, moved, cut off from DNS. */
 public final class TestPods implements AutoCloseable {
@@ -136,7 +138,10 @@ public final class TestPods implements AutoCloseable {
 
     /** A killed pod is not ready, even before its exit is noticed. */
     public PodStatus status(String pod) {
-        PodStatus status = ensemble.status(pod);
+        PodStatus status = ensemble.statuses().stream()
+                .filter(each -> each.pod().equals(pod))
+                .findFirst()
+                .orElseThrow();
         if (status.process().filter(killed::contains).isEmpty()) {
             return status;
         }
@@ -182,7 +187,9 @@ public final class TestPods implements AutoCloseable {
     }
 
     public String connectString() {
-        return ensemble.connectString();
+        return pods().stream()
+                .map(pod -> HostAndPort.text(address(pod), port("client")))
+                .collect(Collectors.joining(","));
     }
 
     public int port(String name) {

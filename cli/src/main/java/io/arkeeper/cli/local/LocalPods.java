@@ -1,7 +1,6 @@
 package io.arkeeper.cli.local;
 
 import io.arkeeper.cli.local.release.RenderedRelease;
-import io.arkeeper.core.HostAndPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -80,10 +79,6 @@ public final class LocalPods implements AutoCloseable {
         return release.pods();
     }
 
-    public PodStatus status(String pod) {
-        return statuses.get(pod);
-    }
-
     /** The latest status of every pod, in the order of their ordinals. */
     public List<PodStatus> statuses() {
         return pods().stream()
@@ -116,12 +111,6 @@ public final class LocalPods implements AutoCloseable {
     public String address(String pod) {
         runner(pod);
         return network.address(release.id(pod));
-    }
-
-    /** What clients connect to: every pod's address and client port. */
-    public String connectString() {
-        int port = port("client");
-        return pods().stream().map(pod -> HostAndPort.text(address(pod), port)).collect(Collectors.joining(","));
     }
 
     /** The number of a port of the container. */

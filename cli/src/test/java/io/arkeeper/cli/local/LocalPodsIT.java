@@ -54,11 +54,11 @@ final class LocalPodsIT {
     }
 
     private void await(String what, String pod, Predicate<PodStatus> expectation) {
-        ensemble.await(what, TIMEOUT, all -> expectation.test(ensemble.status(pod)));
+        ensemble.await(what, TIMEOUT, all -> expectation.test(status(pod)));
     }
 
     private long pid(String pod) {
-        return ensemble.status(pod).process().orElseThrow().pid();
+        return status(pod).process().orElseThrow().pid();
     }
 
     private void signal(String pod, String signal) throws Exception {
@@ -79,10 +79,7 @@ final class LocalPodsIT {
         assertThat(ensemble.statuses())
                 .extracting(PodStatus::reason)
                 .containsExactly("follower of 3", "follower of 3", "leader of 3");
-        assertThat(ensemble.connectString())
-                .isEqualTo("%s:12181,%s:12181,%s:12181"
-                        .formatted(
-                                ensemble.address(FIRST), ensemble.address("myzk-zookeeper-1"), ensemble.address(LAST)));
+        assertThat(ensemble.port("client")).isEqualTo(12181);
         assertThat(ensemble.directory().log(FIRST)).content().contains(FIRST + " starts with [serve, heap=2G]");
     }
 
@@ -98,7 +95,7 @@ final class LocalPodsIT {
         awaitReady(ensemble);
 
         assertThat(pid(FIRST)).isNotEqualTo(before);
-        assertThat(ensemble.status(FIRST).restarts()).isZero();
+        assertThat(status(FIRST).restarts()).isZero();
         assertThat(ensemble.data(FIRST).resolve("starts")).hasContent(FIRST + "\n" + FIRST + "\n");
         assertThat(leftover).doesNotExist();
     }
@@ -106,12 +103,12 @@ final class LocalPodsIT {
     @Test
     void aSignalFromElsewhereIsADeletionToo() throws IOException {
         startAndAwait();
-        ProcessId before = ensemble.status(FIRST).process().orElseThrow();
+        ProcessId before = status(FIRST).process().orElseThrow();
 
         before.terminate();
         await("another process", FIRST, pod -> pod.isReady() && !pod.process().equals(Optional.of(before)));
 
-        assertThat(ensemble.status(FIRST).restarts()).isZero();
+        assertThat(status(FIRST).restarts()).isZero();
     }
 
     @Test
@@ -120,12 +117,12 @@ final class LocalPodsIT {
         Path leftover = ensemble.directory().podVolume(FIRST, "tmp").resolve("leftover");
         Files.createFile(leftover);
 
-        ensemble.status(FIRST).process().orElseThrow().kill();
+        status(FIRST).process().orElseThrow().kill();
         await("restarted", FIRST, pod -> pod.restarts() > 0);
         awaitReady(ensemble);
 
-        assertThat(ensemble.status(FIRST).restarts()).isEqualTo(1);
-        assertThat(ensemble.status(FIRST).lastExit()).hasValue(137);
+        assertThat(status(FIRST).restarts()).isEqualTo(1);
+        assertThat(status(FIRST).lastExit()).hasValue(137);
         assertThat(leftover).exists();
     }
 
@@ -158,7 +155,7 @@ final class LocalPodsIT {
         await("killed", FIRST, pod -> pod.lastExit().equals(OptionalInt.of(137)));
         awaitReady(ensemble);
 
-        assertThat(ensemble.status(FIRST).restarts()).isZero();
+        assertThat(status(FIRST).restarts()).isZero();
     }
 
     @Test
@@ -166,7 +163,7 @@ final class LocalPodsIT {
         start("behaviour=foreign-disk", "servers=1");
         await("back-off", FIRST, pod -> pod.state() == PodState.BACK_OFF);
 
-        PodStatus status = ensemble.status(FIRST);
+        PodStatus status = status(FIRST);
         assertThat(status.permanentFailure()).contains(MemberExit.FOREIGN_DISK);
         assertThat(status.lastMessage()).contains("this volume belongs to another member");
         assertThat(status.reason()).isEqualTo("ended with exit code 3, restarts in 10 s");
@@ -200,5 +197,12 @@ final class LocalPodsIT {
                 "every pod is ready",
                 TIMEOUT,
                 all -> all.size() == pods.pods().size() && all.stream().allMatch(PodStatus::isReady));
+    }
+
+    private PodStatus status(String pod) {
+        return ensemble.statuses().stream()
+                .filter(status -> status.pod().equals(pod))
+                .findFirst()
+                .orElseThrow();
     }
 }

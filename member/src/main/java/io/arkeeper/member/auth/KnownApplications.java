@@ -40,10 +40,6 @@ public final class KnownApplications {
         this.current = this.declared.get();
     }
 
-    public static KnownApplications none() {
-        return new KnownApplications(() -> Applications.NONE, () -> NO_PASSWORDS);
-    }
-
     /**
      * Passwords that cannot be used do not keep the member from starting, because the other clients need it.
      *

@@ -213,12 +213,6 @@ public final class EmbeddedServer {
         return !running.isAlive();
     }
 
-    /** Whether the peer's thread lives. It does from the moment the database is loaded. */
-    public boolean isAlive() {
-        GuardedPeer running = peer;
-        return running != null && running.isAlive();
-    }
-
     /** What the server does now; empty before its database is loaded. */
     public Optional<ServerView> view() {
         GuardedPeer running = peer;

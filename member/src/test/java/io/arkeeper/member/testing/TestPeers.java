@@ -5,8 +5,8 @@ import io.arkeeper.core.HeapShares;
 import io.arkeeper.core.Limits;
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.member.activity.Inbox;
-import io.arkeeper.member.auth.KnownApplications;
 import io.arkeeper.member.auth.Logins;
+import io.arkeeper.member.auth.NoApplications;
 import io.arkeeper.member.server.admission.ForeignEnsembles;
 import io.arkeeper.member.server.admission.QuorumSecurity;
 import io.arkeeper.member.server.applications.Confinement;
@@ -48,7 +48,7 @@ public final class TestPeers {
 
     public static PeerOptions options(ForeignEnsembles foreign, Predicate<InetAddress> fenced) {
         SuperuserSessions superusers = new SuperuserSessions("test", System::nanoTime, new SecureRandom(), _ -> {});
-        Logins none = new Logins(Optional.empty(), Optional.empty(), Optional.empty(), KnownApplications.none());
+        Logins none = new Logins(Optional.empty(), Optional.empty(), Optional.empty(), NoApplications.known());
         ProcessContext context = new ProcessContext(Optional.empty(), none, superusers, Limits.DEFAULT, fenced, false);
         return new PeerOptions(
                 Optional.empty(),
@@ -74,6 +74,6 @@ public final class TestPeers {
     }
 
     public static Confinement noConfinement() {
-        return new Confinement(KnownApplications.none(), new RefusalLog(InstantSource.system()));
+        return new Confinement(NoApplications.known(), new RefusalLog(InstantSource.system()));
     }
 }

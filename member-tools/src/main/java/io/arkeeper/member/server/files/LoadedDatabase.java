@@ -23,7 +23,6 @@ import org.apache.zookeeper.server.util.SerializeUtils;
 public record LoadedDatabase(long znodes, long treeDigest, Digest digest, long fewest, long most) {
 
     private static final int LOG_HEADER_BYTES = 16;
-    private static final int DIGEST_VERSION = 2;
 
     /** @param state of these files, which must be usable */
     public static LoadedDatabase of(DatabaseFiles files, DatabaseState state, long fromZxid, long toZxid)
@@ -46,7 +45,9 @@ public record LoadedDatabase(long znodes, long treeDigest, Digest digest, long f
                         if (zxid > fromZxid && tree.lastProcessedZxid <= toZxid) {
                             counts.accept(tree.getNodeCount());
                         }
-                        digest = apply(SerializeUtils.deserializeTxn(records.transaction()), tree);
+                        TxnLogEntry entry = SerializeUtils.deserializeTxn(records.transaction());
+                        tree.processTxn(entry.getHeader(), entry.getTxn());
+                        digest = Digest.of(entry, tree);
                     }
                 }
             }
@@ -57,13 +58,5 @@ public record LoadedDatabase(long znodes, long treeDigest, Digest digest, long f
         int addedAtStart = tree.getNode(ZooDefs.CONFIG_NODE) == null ? 1 : 0; // to data that 3.4 has written
         return new LoadedDatabase(
                 tree.getNodeCount(), tree.getTreeDigest(), digest, counts.getMin(), counts.getMax() + addedAtStart);
-    }
-
-    private static Digest apply(TxnLogEntry entry, DataTree tree) {
-        tree.processTxn(entry.getHeader(), entry.getTxn());
-        if (entry.getDigest() == null || entry.getDigest().getVersion() != DIGEST_VERSION) {
-            return Digest.ABSENT;
-        }
-        return entry.getDigest().getTreeDigest() == tree.getTreeDigest() ? Digest.MATCHES : Digest.DIFFERS;
     }
 }

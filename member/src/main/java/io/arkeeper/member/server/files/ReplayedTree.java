@@ -36,7 +36,14 @@ public final class ReplayedTree {
     public enum Digest {
         MATCHES,
         DIFFERS,
-        ABSENT
+        ABSENT;
+
+        static Digest of(TxnLogEntry applied, DataTree tree) {
+            if (applied.getDigest() == null || applied.getDigest().getVersion() != DIGEST_VERSION) {
+                return ABSENT;
+            }
+            return applied.getDigest().getTreeDigest() == tree.getTreeDigest() ? MATCHES : DIFFERS;
+        }
     }
 
     /**
@@ -66,10 +73,7 @@ public final class ReplayedTree {
                             .formatted(Zxid.text(entry.getHeader().getZxid()), e),
                     e);
         }
-        if (entry.getDigest() == null || entry.getDigest().getVersion() != DIGEST_VERSION) {
-            return Digest.ABSENT;
-        }
-        return entry.getDigest().getTreeDigest() == tree.getTreeDigest() ? Digest.MATCHES : Digest.DIFFERS;
+        return Digest.of(entry, tree);
     }
 
     /** Deletes the ephemeral nodes, as the end of their sessions does. */

@@ -1,0 +1,14 @@
+package io.arkeeper.member.auth;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** What a member knows whose ConfigMap declares no applications. */
+public final class NoApplications {
+
+    private NoApplications() {}
+
+    public static KnownApplications known() {
+        return KnownApplications.open(Path.of("target", "no-config"), Optional.empty());
+    }
+}

@@ -89,6 +89,7 @@ final class FullVolume {
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:+UseCompactObjectHeaders",
+                "-Xss16m", // as the member, because deep trees are walked by recursion
                 "-Xmx" + Runtime.getRuntime().maxMemory(),
                 "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
                 "-Djute.maxbuffer=" + (1 << 28)));

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.apache.zookeeper.Login;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
@@ -200,17 +199,13 @@ public final class ServerAccess {
         }
     }
 
-    /**
-     * A snapshot lists its ACLs before its znodes, so a znode can have the number of a later one. ZooKeeper fails on that
-     * znode, or gives the number to another ACL. Here it permits nothing until the transaction with its ACL is replayed.
-     */
-    public static void replaceUnknownAcls(DataTree tree, Set<Map.Entry<String, DataNode>> nodes) {
-        ReferenceCountedACLCache cache = tree.getReferenceCountedAclCache();
-        nodes.stream()
-                .map(Map.Entry::getValue)
-                .filter(node -> node.acl != -1 && !cache.longKeyMap.containsKey(node.acl))
-                .toList() // before a number is given out
-                .forEach(node -> node.acl = cache.convertAcls(List.of(new ACL(0, ZooDefs.Ids.ANYONE_ID_UNSAFE))));
+    /** A snapshot lists its ACLs before its znodes, so a znode can have the number of a later one. */
+    public static boolean hasUnknownAcl(DataTree tree, DataNode node) {
+        return node.acl != -1 && !tree.getReferenceCountedAclCache().longKeyMap.containsKey(node.acl);
+    }
+
+    public static void replaceAcls(DataTree tree, List<DataNode> nodes, List<ACL> acl) {
+        nodes.forEach(node -> node.acl = tree.getReferenceCountedAclCache().convertAcls(acl));
     }
 
     public static boolean hasAcl(DataTree tree, List<ACL> acl) {

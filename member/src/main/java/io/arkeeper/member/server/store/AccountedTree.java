@@ -6,6 +6,7 @@ import io.arkeeper.member.server.files.FuzzyTree;
 import io.arkeeper.member.server.internals.ZooKeeperFields;
 import io.arkeeper.member.server.tree.ChildNames;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +131,9 @@ public class AccountedTree extends CountingTree {
     public void createNode(
             String path, byte[] data, List<ACL> acl, long owner, int parentVersion, long zxid, long time, Stat shown)
             throws NoNodeException, NodeExistsException {
+        if (getNode(path) != null) { // a later one, as in FuzzyTree
+            deleteNode(path, 0);
+        }
         synchronized (subtrees) {
             super.createNode(path, data, acl, owner, parentVersion, zxid, time, shown);
             subtrees.changed(path, 1, data == null ? 0 : data.length);
@@ -188,7 +192,11 @@ public class AccountedTree extends CountingTree {
         closingBytes.clear();
         large.clear();
         subtrees.keepOnly(List.of());
+        List<DataNode> withUnknownAcl = new ArrayList<>();
         nodes.afterEachPut((path, node) -> {
+            if (ServerAccess.hasUnknownAcl(this, node)) {
+                withUnknownAcl.add(node);
+            }
             count(path, node, 1);
             loadedBytes += path.length() + dataBytes(node);
             if (path.isEmpty()) {
@@ -203,7 +211,7 @@ public class AccountedTree extends CountingTree {
             nodes.afterEachPut((_, _) -> {});
             loadedBytes = 0;
         }
-        ServerAccess.replaceUnknownAcls(this, nodes.entrySet());
+        ServerAccess.replaceAcls(this, withUnknownAcl, FuzzyTree.LOST_ACL);
         countAcls();
     }
 

@@ -1,7 +1,10 @@
 package io.arkeeper.member.server.store;
 
+import io.arkeeper.member.server.files.FuzzyTree;
+import io.arkeeper.member.server.internals.ZooKeeperFields;
 import java.util.OptionalLong;
 import org.apache.jute.Record;
+import org.apache.zookeeper.server.ServerAccess;
 import org.apache.zookeeper.txn.TxnDigest;
 import org.apache.zookeeper.txn.TxnHeader;
 import org.slf4j.Logger;
@@ -17,6 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class DigestComparison extends AccountedTree {
 
     private static final Logger LOG = LoggerFactory.getLogger(DigestComparison.class);
+    private static final String LOST_ACL = "'{}' permits nothing, because a snapshot lacked its ACL; set it as an"
+            + " administrator, or run 'arkeeper member resync' if the leader has it";
 
     private volatile long differsSince; // 0, which is no transaction, while the data agree
     private volatile boolean hasCaughtUp;
@@ -32,6 +37,12 @@ public final class DigestComparison extends AccountedTree {
         if (!hasCaughtUp) {
             hasCaughtUp = true;
             differsSince().ifPresent(zxid -> report(zxid, true));
+            if (ServerAccess.hasAcl(this, FuzzyTree.LOST_ACL)) {
+                ZooKeeperFields.nodes(this).entrySet().stream()
+                        .filter(znode -> getACL(znode.getValue()).equals(FuzzyTree.LOST_ACL))
+                        .limit(100)
+                        .forEach(znode -> LOG.error(LOST_ACL, znode.getKey()));
+            }
         }
     }
 

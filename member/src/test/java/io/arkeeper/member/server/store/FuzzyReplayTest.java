@@ -2,6 +2,9 @@ package io.arkeeper.member.server.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.arkeeper.member.server.files.FuzzyTree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -18,6 +21,7 @@ import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
@@ -29,8 +33,10 @@ import org.apache.zookeeper.txn.DeleteTxn;
 import org.apache.zookeeper.txn.SetACLTxn;
 import org.apache.zookeeper.txn.SetDataTxn;
 import org.apache.zookeeper.txn.TxnHeader;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 
 /**
  * A snapshot taken during random writes, and the transactions since its start, give the leader's tree.
@@ -54,17 +60,71 @@ final class FuzzyReplayTest {
             BusyLeader leader = new BusyLeader(new Random(seed));
             leader.write(60);
             leader.log.clear();
-            ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-            leader.serialize(BinaryOutputArchive.getArchive(snapshot), "tree");
 
-            DataTree copy = trees.get();
-            copy.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(snapshot.toByteArray())), "tree");
+            DataTree copy = copy(leader, trees.get());
             leader.log.forEach(each -> copy.processTxn(each.header(), each.body()));
 
             assertThat(listed(copy, "")).as("seed %d", seed).isEqualTo(listed(leader, ""));
             assertThat(copy.getNodeCount()).as("seed %d", seed).isEqualTo(leader.getNodeCount());
             assertThat(copy.getTreeDigest()).as("seed %d", seed).isEqualTo(leader.getTreeDigest());
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("trees")
+    void anEphemeralNodeOfALaterSession_getsItsOwnData_ifTheLogListsNoPathsOfAClosedSession(Supplier<DataTree> trees)
+            throws IOException {
+        List<Transaction> ofZooKeeper35 = List.of(
+                new Transaction(new TxnHeader(1, 1, 2, 2, OpCode.setData), new SetDataTxn("/a", new byte[] {1}, 1)),
+                new Transaction(new TxnHeader(1, 2, 3, 3, OpCode.closeSession), null),
+                new Transaction(
+                        new TxnHeader(2, 1, 4, 4, OpCode.create),
+                        new CreateTxn("/a", new byte[] {2}, Ids.OPEN_ACL_UNSAFE, true, 2)));
+        DataTree leader = new DataTree();
+        ofZooKeeper35.forEach(each -> leader.processTxn(each.header(), each.body()));
+
+        DataTree copy = copy(leader, trees.get());
+        ofZooKeeper35.forEach(each -> copy.processTxn(each.header(), each.body()));
+
+        assertThat(copy.getNode("/a").getData()).containsExactly(2);
+        assertThat(listed(copy, "")).isEqualTo(listed(leader, ""));
+        assertThat(copy.getEphemerals(2)).containsExactly("/a");
+    }
+
+    @Test
+    void aZnodeWhoseAclNoTransactionBrings_isMarked_andNamedAtEachStart() throws Exception {
+        DataTree plain = new DataTree();
+        plain.createNode("/kept", null, Ids.OPEN_ACL_UNSAFE, 0, 1, 1, 1);
+        List<ACL> acl = List.of(new ACL(Perms.ALL, new Id("sasl", "app")));
+        plain.createNode("/lost", null, acl, 0, 2, 2, 2);
+        Long number = plain.getReferenceCountedAclCache().convertAcls(acl);
+        plain.getReferenceCountedAclCache().removeUsage(number); // of the line above
+        plain.getReferenceCountedAclCache().removeUsage(number); // of the znode
+        Logger logger = (Logger) LoggerFactory.getLogger(DigestComparison.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        try {
+            DigestComparison member = copy(plain, new DigestComparison());
+            member.caughtUp();
+            copy(member, new DigestComparison()).caughtUp();
+            copy(copy(plain, new FuzzyTree()), new DigestComparison()).caughtUp();
+
+            assertThat(member.getACL("/lost", null)).containsExactly(new ACL(0, new Id("digest", "lost-acl:x")));
+        } finally {
+            logger.detachAppender(lines);
+        }
+        assertThat(lines.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .hasSize(3)
+                .allMatch(line -> line.startsWith("'/lost' permits nothing"));
+    }
+
+    private static <T extends DataTree> T copy(DataTree from, T to) throws IOException {
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        from.serialize(BinaryOutputArchive.getArchive(snapshot), "tree");
+        to.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(snapshot.toByteArray())), "tree");
+        return to;
     }
 
     private static Map<String, String> listed(DataTree tree, String path) {

@@ -38,7 +38,7 @@ final class AdmissionIT {
         if (namespace != null) {
             cluster.tryKubectl(
                     "delete", "validatingadmissionpolicies,validatingadmissionpolicybindings", namespace.name());
-            namespace.close();
+            namespace.closeWithoutGrace();
         }
     }
 

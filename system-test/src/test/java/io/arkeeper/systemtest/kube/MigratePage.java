@@ -108,8 +108,6 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
                         "--prefix",
                         "--tail=10")
                 .output());
-        namespace.kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
-        namespace.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");
-        namespace.close();
+        namespace.closeWithoutGrace();
     }
 }

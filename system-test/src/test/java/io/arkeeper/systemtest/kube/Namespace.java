@@ -116,6 +116,13 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
                 "get", "--raw", "/api/v1/namespaces/%s/pods/%s:%d/proxy%s".formatted(name, pod, port, path));
     }
 
+    /** For a namespace with pods of an {@link OldChart}, whose grace period is half an hour. */
+    void closeWithoutGrace() {
+        kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
+        kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");
+        close();
+    }
+
     @Override
     public void close() {
         cluster.kubectl("delete", "namespace", name, "--timeout=5m");

@@ -45,7 +45,7 @@ public final class FuzzyTree extends DataTree {
     public void createNode(
             String path, byte[] data, List<ACL> acl, long owner, int parentCVersion, long zxid, long time, Stat stat)
             throws NoNodeException, NodeExistsException {
-        if (getNode(path) != null) {
+        if (zxid > lastProcessedZxid && getNode(path) != null) { // not where a log repeats an earlier transaction
             deleteNode(path, 0);
         }
         super.createNode(path, data, acl, owner, parentCVersion, zxid, time, stat);

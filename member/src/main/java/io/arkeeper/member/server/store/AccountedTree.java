@@ -131,7 +131,7 @@ public class AccountedTree extends CountingTree {
     public void createNode(
             String path, byte[] data, List<ACL> acl, long owner, int parentVersion, long zxid, long time, Stat shown)
             throws NoNodeException, NodeExistsException {
-        if (getNode(path) != null) { // a later one, as in FuzzyTree
+        if (zxid > lastProcessedZxid && getNode(path) != null) { // a later znode, as in FuzzyTree
             deleteNode(path, 0);
         }
         synchronized (subtrees) {

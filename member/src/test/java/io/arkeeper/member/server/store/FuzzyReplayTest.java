@@ -91,6 +91,22 @@ final class FuzzyReplayTest {
         assertThat(copy.getEphemerals(2)).containsExactly("/a");
     }
 
+    @ParameterizedTest
+    @MethodSource("trees")
+    void aCreateThatALogRepeatsOutOfOrder_keepsTheChildren_asInPlainZooKeeper(Supplier<DataTree> trees) {
+        TxnHeader first = new TxnHeader(1, 1, 1, 1, OpCode.create);
+        CreateTxn parent = new CreateTxn("/a", new byte[0], Ids.OPEN_ACL_UNSAFE, false, 1);
+        CreateTxn child = new CreateTxn("/a/b", new byte[0], Ids.OPEN_ACL_UNSAFE, false, 1);
+
+        for (DataTree tree : List.of(new DataTree(), trees.get())) {
+            tree.processTxn(first, parent);
+            tree.processTxn(new TxnHeader(1, 2, 2, 2, OpCode.create), child);
+            tree.processTxn(first, parent);
+
+            assertThat(tree.getNode("/a").getChildren()).containsExactly("b");
+        }
+    }
+
     @Test
     void aZnodeWhoseAclNoTransactionBrings_isMarked_andNamedAtEachStart() throws Exception {
         DataTree plain = new DataTree();

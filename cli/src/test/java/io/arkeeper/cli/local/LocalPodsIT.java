@@ -29,7 +29,6 @@ final class LocalPodsIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String FIRST = "myzk-zookeeper-0";
-    private static final String LAST = "myzk-zookeeper-2";
 
     @TempDir
     private Path temporary;

@@ -262,7 +262,8 @@ final class HostileDayIT {
             return Optional.empty();
         }
         outcomes.merge(kind + " was restored", 1, Integer::sum);
-        ModelTree tree = ModelTree.of(TestLeader.load(save(replay, 1, List.of())));
+        long epoch = Zxid.epoch(leader.committed()) + 1; // as in a restore, after that of every transaction
+        ModelTree tree = ModelTree.of(TestLeader.load(save(replay, epoch, List.of())));
         assertThat(tree)
                 .withFailMessage("%s gave the tree of %s", moment, replay.reached())
                 .isEqualTo(expected(moment, replay));

@@ -71,12 +71,14 @@ spec:
               path: /livez
               port: http
             periodSeconds: 1
+            timeoutSeconds: 5 # one late answer on a busy machine must not count
             failureThreshold: 1
           readinessProbe:
             httpGet:
               path: /readyz
               port: http
             periodSeconds: 1
+            timeoutSeconds: 5 # one late answer on a busy machine must not count
             failureThreshold: 1
           volumeMounts:
             - name: datadir

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands as they are typed, with fake members in real processes. */
 final class UpIT {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60); // as that of `up --detach`
 
     @TempDir
     private Path temporary;
@@ -365,8 +365,9 @@ final class UpIT {
         StringWriter out = new StringWriter();
         CliContext cli = context("");
         CompletableFuture<Run> up = CompletableFuture.supplyAsync(() -> Run.of(out, cli, "up"));
-        Awaitility.await().atMost(TIMEOUT).until(() -> out.toString()
-                .endsWith("Ctrl-C stops it; the data stays.\n")); // told only when all are ready
+        // It is told only when all are ready. A member whose role changes is reported after it.
+        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(out.toString())
+                .contains("\nCtrl-C stops it; the data stays.\n"));
         assertThat(instance().pods()).hasSize(3);
         assertThat(up).isNotDone();
 

@@ -114,7 +114,7 @@ final class PathSync {
             warnings.add(
                     "the leader runs a version before 0.4.0, so each znode is checked just before it is written; a znode that a client recreates or gives another ACL in that instant can be overwritten or deleted");
         }
-        new SaslUsers(requests.backup(), request, warnings::add).check(planned.plan());
+        new AclWarnings(requests.backup(), request, warnings::add).check(planned.plan());
         return warnings;
     }
 

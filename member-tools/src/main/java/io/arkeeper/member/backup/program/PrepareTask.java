@@ -28,7 +28,7 @@ record PrepareTask(Archive archive, Dialogue dialogue) {
         Catalog catalog = request.catalog(archive);
         Replay replay = request.replay(catalog, dialogue);
         dialogue.say(replay.sentence());
-        new SaslUsers(replay.tree()::znode, request, dialogue::warn).checkAll();
+        new AclWarnings(replay.tree()::znode, request, dialogue::warn).checkAll();
         EnsembleId ensemble = EnsembleId.random(new SecureRandom());
         long epoch = catalog.epochAfter(Long.parseLong(request.required("epoch")));
         Set<String> predecessors = new TreeSet<>(request.texts("ensembles"));

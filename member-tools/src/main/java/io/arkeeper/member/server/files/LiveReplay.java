@@ -69,8 +69,10 @@ public final class LiveReplay {
         if (Zxid.epoch(at.zxid()) != Zxid.epoch(snapshot.zxid())) {
             requireWholeLogs();
         }
-        if (subtree.znodes().values().stream().anyMatch(znode -> znode.acl().isEmpty())) {
-            throw new IOException("%s lacks the ACL of a znode".formatted(snapshot.file()));
+        for (var znode : subtree.znodes().entrySet()) {
+            if (znode.getValue().acl().isEmpty()) {
+                throw new IOException("the snapshot lacks the ACL of %s; set that ACL first".formatted(znode.getKey()));
+            }
         }
         return new Result(subtree, at);
     }

@@ -7,6 +7,7 @@ import io.arkeeper.core.backup.PathDifference;
 import io.arkeeper.core.backup.PathDifferences;
 import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.member.server.files.FuzzyTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,6 +104,20 @@ final class PathDialogueIT extends PathRestoreFixture {
         String warning = "Warning: the restored ACLs name users that this ensemble lacks: sasl:kafka, sasl:solr.";
 
         assertThat(restore("/users", moment)).containsSubsequence(warning, "CONFIRM", "RESULT");
+        assertThat(restore("/", moment, Map.of("task", "prepare", "epoch", 1), () -> ""))
+                .contains(warning, "RESULT");
+    }
+
+    @Test
+    void znodesWhoseAclWasLost_areNamedBeforeTheQuestion() throws Exception {
+        create("/lost", "/lost/a", "/lost/b");
+        client.setACL("/lost/a", new ArrayList<>(FuzzyTree.LOST_ACL), -1);
+        long moment = mark();
+        client.delete("/lost/a", -1);
+        String warning = "Warning: /lost/a will permit nothing, because a snapshot lacked the ACL; set it afterwards";
+
+        assertThat(restore("/lost/b", moment)).doesNotContain("Warning");
+        assertThat(restore("/lost", moment)).containsSubsequence(warning, "CONFIRM", "RESULT");
         assertThat(restore("/", moment, Map.of("task", "prepare", "epoch", 1), () -> ""))
                 .contains(warning, "RESULT");
     }

@@ -307,6 +307,26 @@ final class LiveReplayTest {
     }
 
     @Test
+    void anAclThatNoTransactionBringsFailsTheReplay_untilItIsSet() throws Exception {
+        List<ACL> acl = List.of(new ACL(31, new Id("sasl", "app")));
+        commit(client, OpCode.create, new CreateTxn("/a", null, acl, false, 1));
+        long key = tree.getReferenceCountedAclCache().convertAcls(acl);
+        tree.getReferenceCountedAclCache().removeUsage(key); // that of the line above
+        tree.getReferenceCountedAclCache().removeUsage(key); // that of the znode
+        snapshot();
+        LiveReplay replay = begin();
+        openSession();
+
+        assertThatThrownBy(() -> finish(replay, "/"))
+                .hasMessage("the snapshot lacks the ACL of /a; set that ACL first");
+
+        commit(client, OpCode.setACL, new SetACLTxn("/a", acl, 2));
+        LiveReplay next = begin();
+        openSession();
+        assertThat(finish(next, "/a").subtree().znodes().get("/a").acl()).isEqualTo(acl);
+    }
+
+    @Test
     void aLargeSnapshotShowsProgress() throws Exception {
         for (int i = 0; i < 5000; i++) {
             create("/n" + i);

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.api.transaction.CuratorOp;
@@ -69,9 +68,7 @@ public final class CachedZnodes implements Recipe {
         reader.getZookeeperClient().getZooKeeper().sync(root);
         CountDownLatch initialized = new CountDownLatch(1);
         opened = open(initialized);
-        assertThat(initialized.await(DEADLINE.toSeconds(), TimeUnit.SECONDS))
-                .as("initialized")
-                .isTrue();
+        CacheLoading.await(initialized, () -> znodes - staleZnodes(), DEADLINE);
         assertCurrent("znodes that the cache lacks when it is initialized");
     }
 

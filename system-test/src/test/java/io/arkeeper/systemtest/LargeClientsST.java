@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.systemtest.bench.PlainServers;
-import io.arkeeper.systemtest.recipes.CacheLoading;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +18,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
@@ -242,20 +240,16 @@ final class LargeClientsST {
                 createTree(writer, cache, znodes);
                 List<TreeCacheEvent.Type> events = new CopyOnWriteArrayList<>();
                 AtomicInteger added = new AtomicInteger();
-                CountDownLatch ended = new CountDownLatch(1);
                 TreeCache tree = open(new TreeCache(curator(server), cache));
                 tree.getListenable().addListener((_, event) -> {
                     switch (event.getType()) {
                         case NODE_ADDED -> added.incrementAndGet();
                         case NODE_UPDATED -> updates.incrementAndGet();
-                        default -> {
-                            events.add(event.getType());
-                            ended.countDown();
-                        }
+                        default -> events.add(event.getType());
                     }
                 });
                 tree.start();
-                CacheLoading.await(ended, added::get, TestEnsemble.DEADLINE);
+                await().atMost(TestEnsemble.DEADLINE).until(() -> !events.isEmpty());
                 assertThat(events).containsExactly(TreeCacheEvent.Type.INITIALIZED);
                 assertThat(added).hasValue(1 + znodes / FOLDER + znodes);
             }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.api.transaction.CuratorOp;
@@ -68,7 +69,9 @@ public final class CachedZnodes implements Recipe {
         reader.getZookeeperClient().getZooKeeper().sync(root);
         CountDownLatch initialized = new CountDownLatch(1);
         opened = open(initialized);
-        CacheLoading.await(initialized, () -> znodes - staleZnodes(), DEADLINE);
+        assertThat(initialized.await(DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .as("initialized")
+                .isTrue();
         assertCurrent("znodes that the cache lacks when it is initialized");
     }
 

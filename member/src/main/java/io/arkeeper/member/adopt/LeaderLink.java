@@ -4,12 +4,10 @@ import io.arkeeper.core.adopt.OldServer;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.apache.hc.core5.io.Closer;
 
 /** One connection to the old leader's quorum port. */
 public final class LeaderLink implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderLink.class);
 
     private final OldServer leader;
     private final long ownId;
@@ -68,10 +66,6 @@ public final class LeaderLink implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.debug("cannot close {}", socket, e);
-        }
+        Closer.closeQuietly(socket);
     }
 }

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One client writes far more than the volumes hold. Mounting small volumes needs root. */
 @Tag("long")
@@ -206,10 +208,15 @@ final class VolumeLimitST {
         noVolumeIsDamaged();
     }
 
-    /** ZooKeeper closes a log only when it commits a batch of writes, and a deleted file that is open keeps its space. */
-    @Test
-    void rewritesThatDoNotWaitForAnswersNeitherFillTheVolumesNorStopGrowth() throws Exception {
-        start("heap: 512M", "48m");
+    /**
+     * ZooKeeper closes a log only when it commits a batch of writes, and a deleted file that is open keeps its space. No
+     * snapshot replaces the log of writes that are not applied yet.
+     */
+    @ParameterizedTest
+    @CsvSource({"4, 48m", "96, 48m", "96, 8g"})
+    void rewritesThatDoNotWaitForAnswersNeitherFillTheVolumesNorStopGrowth(int mebibytesInFlight, String leadersVolume)
+            throws Exception {
+        start("heap: 2G", "48m");
         MemberReport before = leader();
         byte[] data = new byte[100_000];
         try (ZooKeeper client = TestEnsemble.connect(ensemble.clients());
@@ -219,11 +226,12 @@ final class VolumeLimitST {
             for (String path : leaked(client).subList(0, 4)) {
                 client.delete(path, -1);
             }
+            resize(List.of(ensemble.leader()), leadersVolume);
 
             BlockingQueue<Integer> codes = new LinkedBlockingQueue<>();
             int sent = 0;
             while (codes.size() < 20L * VOLUME / data.length) {
-                for (; sent - codes.size() < VOLUME / 12 / data.length; sent++) {
+                for (; sent - codes.size() < (mebibytesInFlight << 20) / data.length; sent++) {
                     writer.setData(rewritten, data, -1, (code, _, _, _) -> codes.add(code), null);
                 }
                 client.delete(create(client, "/small", data), -1);

@@ -43,6 +43,11 @@ public record VolumeBudget(DiskSpace space, long ownBytes) {
         return Math.max(0, (capacity() - capacity() / 4 - space.reserve()) / 2);
     }
 
+    /** The bytes of transactions that may wait to be applied. No snapshot holds them, so their log cannot be deleted. */
+    public long maxUnapplied() {
+        return capacity() / 32;
+    }
+
     /** Whether a member deletes old files. In all these methods, {@code snapshot} is what the next one still needs. */
     public boolean isLow(long snapshot) {
         return spare(snapshot) < capacity() / 4;

@@ -9,6 +9,7 @@ import io.arkeeper.member.auth.KnownApplications;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.chroot.ApplicationRecorder;
 import io.arkeeper.member.chroot.ChrootLoop;
+import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.ChrootsFile;
@@ -68,7 +69,7 @@ public final class RunningMember implements AutoCloseable {
     private final EmbeddedServer server;
     private final ServerWatch serverWatch;
     private final DiskWatch diskWatch;
-    private final SmallestVolume smallestVolume;
+    private final Loop smallestVolume;
     private final LeaderLoop membership;
     private final ChrootLoop chroots;
     private final ApplicationRecorder applications;
@@ -116,7 +117,7 @@ public final class RunningMember implements AutoCloseable {
                         new IdentityNode(clients, self, parts.random())::agree)::find);
         serverWatch = new ServerWatch(context, server, recorder, parts.adoption()::activity, this::endAsForeign);
         diskWatch = new DiskWatch(volume::check, disk.space()::ofEach, status, this::endForSpace);
-        smallestVolume = new SmallestVolume(context, server::leads, volume);
+        smallestVolume = SmallestVolume.loop(context, server::leads, volume);
         membership = new LeaderLoop(
                 self.id(),
                 server,

@@ -8,15 +8,18 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Tells the leader the size of the other members' smallest volume, because every member holds all znodes. */
-final class SmallestVolume implements AutoCloseable {
+final class SmallestVolume {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration ROLE_INTERVAL = Duration.ofMillis(100); // a new leader asks at once
 
-    private final Loop loop;
+    private SmallestVolume() {}
 
-    SmallestVolume(MemberContext context, BooleanSupplier leads, VolumeKeeper keeper) {
-        loop = new Loop(
-                "smallest-volume", CHECK_INTERVAL, () -> keeper.fitInto(leads.getAsBoolean() ? ask(context) : 0));
+    static Loop loop(MemberContext context, BooleanSupplier leads, VolumeKeeper keeper) {
+        return new Loop(
+                "smallest-volume",
+                () -> leads.getAsBoolean() ? CHECK_INTERVAL : ROLE_INTERVAL,
+                () -> keeper.fitInto(leads.getAsBoolean() ? ask(context) : 0));
     }
 
     private static long ask(MemberContext context) {
@@ -25,14 +28,5 @@ final class SmallestVolume implements AutoCloseable {
                 .filter(bytes -> bytes > 0)
                 .min()
                 .orElse(0);
-    }
-
-    void start() {
-        loop.start();
-    }
-
-    @Override
-    public void close() {
-        loop.close();
     }
 }

@@ -23,7 +23,7 @@ public final class LearnerBacklog {
     private final BytesByZxid proposed = new BytesByZxid();
     private final BytesByZxid committed = new BytesByZxid();
 
-    /** @param done the zxid up to which transactions are both on disk and in the tree */
+    /** @param done the zxid up to which transactions no longer count */
     public LearnerBacklog(LongSupplier maxBytes, LongSupplier done, BooleanSupplier running) {
         this.maxBytes = maxBytes;
         this.done = done;

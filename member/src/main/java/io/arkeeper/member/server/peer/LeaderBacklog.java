@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the leader from preparing changes faster than they leave its heap. ZooKeeper limits neither its records of changes
  * that are not applied yet, nor its queue to its own log, without which the followers commit, nor its queue to a slow learner.
+ * Changes that are not applied yet must also fit into each member's volume.
  *
  * <p>The leader waits half a tick for a learner whose queue is full. Then it disconnects the learner, which synchronizes again,
  * unless the quorum needs it. Only the thread that prepares requests calls this class. It holds no lock while it waits, and
@@ -44,6 +45,7 @@ public final class LeaderBacklog {
     private final LeaderZooKeeperServer server;
     private final HeapUse heap;
     private final BytesByZxid queued = new BytesByZxid(); // until they are both logged and applied
+    private final BytesByZxid unapplied = new BytesByZxid(); // as the log holds them
     private Optional<Request> previous = Optional.empty();
     private long unchecked;
 
@@ -66,23 +68,28 @@ public final class LeaderBacklog {
 
     /** A change has its zxid and its transaction only once it is prepared, so it counts from the next one on. */
     private void awaitOwnLog(Request change) {
-        previous.filter(prepared -> prepared.getHdr() != null)
-                .ifPresent(prepared -> queued.add(prepared.getHdr().getZxid(), heapBytes(prepared)));
+        previous.filter(prepared -> prepared.getHdr() != null).ifPresent(prepared -> {
+            long txnBytes = TxnSize.of(prepared.getTxn());
+            queued.add(prepared.getHdr().getZxid(), heapBytes(prepared, txnBytes));
+            unapplied.add(prepared.getHdr().getZxid(), MemberDatabase.RECORD_BYTES + txnBytes);
+        });
         previous = Optional.of(change);
         MemberDatabase database = (MemberDatabase) server.getZKDatabase();
         await(() -> {
             queued.removeUpTo(database.lastDone(true));
-            return queued.bytes() <= heap.unlogged();
+            unapplied.removeUpTo(database.getDataTreeLastProcessedZxid());
+            return queued.bytes() <= heap.unlogged()
+                    && unapplied.bytes() <= database.volume().maxUnappliedBytes();
         });
     }
 
     /** A request keeps its own bytes, its transaction, and the bytes of that. */
-    private static long heapBytes(Request prepared) {
+    private static long heapBytes(Request prepared, long txnBytes) {
         long operations =
                 prepared.getTxn() instanceof MultiTxn multi ? multi.getTxns().size() : 1;
         return operations * OPERATION
                 + AccountedTree.COST.ofArray(ZooKeeperFields.length(prepared))
-                + 2 * AccountedTree.COST.ofArray(TxnSize.of(prepared.getTxn()));
+                + 2 * AccountedTree.COST.ofArray(txnBytes);
     }
 
     private void awaitLearners(long maxBytes) {

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.quorum.Learner;
 import org.apache.zookeeper.server.quorum.Observer;
@@ -26,7 +28,7 @@ public final class LeaderConnection implements AutoCloseable {
     private final long leader;
     private final LeaderAddress address;
     private volatile Optional<LearnerTerm> term = Optional.empty();
-    private Optional<LearnerBacklog> backlog = Optional.empty(); // of the thread that reads from the leader
+    private List<LearnerBacklog> backlogs = List.of(); // for heap and volume; of the thread that reads from the leader
 
     public LeaderConnection(QuorumPeer peer, PeerParts parts) {
         this.peer = peer;
@@ -53,22 +55,22 @@ public final class LeaderConnection implements AutoCloseable {
         ZooKeeperServer server = QuorumAccess.server(learner);
         MemberDatabase database = (MemberDatabase) server.getZKDatabase();
         boolean logs = !(learner instanceof Observer) || peer.getSyncEnabled();
-        backlog = Optional.of(new LearnerBacklog(
-                parts.options().context().heap()::unlogged,
-                () -> database.lastDone(logs),
-                () -> server.isRunning()
-                        && peer.isRunning()
-                        && !learner.getSocket().isClosed()));
+        BooleanSupplier running = () ->
+                server.isRunning() && peer.isRunning() && !learner.getSocket().isClosed();
+        backlogs = List.of(
+                new LearnerBacklog(parts.options().context().heap()::unlogged, () -> database.lastDone(logs), running),
+                new LearnerBacklog(database.volume()::maxUnappliedBytes, () -> database.lastDone(false), running));
     }
 
     /** Called when the server has got a packet of the leader. It returns when the learner may read the next one. */
     public void passedOn(QuorumPacket packet) {
         if (QuorumAccess.bringsTransaction(packet)) {
             // A request keeps its transaction, and the bytes of that.
-            backlog.orElseThrow().proposed(packet.getZxid(), 2 * AccountedTree.COST.ofArray(packet.getData().length));
+            long bytes = 2 * AccountedTree.COST.ofArray(packet.getData().length);
+            backlogs.forEach(backlog -> backlog.proposed(packet.getZxid(), bytes));
         }
         if (QuorumAccess.commits(packet)) {
-            backlog.orElseThrow().committed(packet.getZxid());
+            backlogs.forEach(backlog -> backlog.committed(packet.getZxid()));
         }
     }
 

@@ -51,7 +51,7 @@ import org.apache.zookeeper.txn.TxnHeader;
  */
 public final class MemberDatabase extends ZKDatabase {
 
-    private static final int RECORD_BYTES = 64; // about: checksum, header and digest
+    static final int RECORD_BYTES = 64; // about: checksum, header and digest
     private static final int PACKETS = 200; // bytes of the objects around a proposal and its commit
 
     private final PeerParts parts;
@@ -201,7 +201,7 @@ public final class MemberDatabase extends ZKDatabase {
         return snapLog.save(getDataTree(), getSessionWithTimeOuts(), false);
     }
 
-    private VolumeKeeper volume() {
+    VolumeKeeper volume() {
         return parts.options().volume();
     }
 

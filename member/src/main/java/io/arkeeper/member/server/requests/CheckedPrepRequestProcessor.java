@@ -42,7 +42,7 @@ public final class CheckedPrepRequestProcessor extends PrepRequestProcessor {
     private final CounterSet unauthorized =
             LabelledCounter.of("arkeeper_unauthorized_requests_total", ReadableRequests.changes());
 
-    /** @param awaitRoom returns when the leader's heap has room for one more change */
+    /** @param awaitRoom returns when heap and volumes have room for one more change */
     public CheckedPrepRequestProcessor(
             ZooKeeperServer server,
             RequestProcessor next,

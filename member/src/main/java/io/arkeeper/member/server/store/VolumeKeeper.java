@@ -62,7 +62,8 @@ public final class VolumeKeeper {
     private volatile Optional<File> writing = Optional.empty();
     private volatile long savedByCompression;
     private volatile long maxSnapshot = Long.MAX_VALUE / 2;
-    private volatile long maxSnapshotOfOthers = Long.MAX_VALUE;
+    private volatile long maxUnapplied = Long.MAX_VALUE;
+    private volatile VolumeBudget others = new VolumeBudget(new DiskSpace("", 0, 0), 0);
     private volatile long snapshotAfter = Long.MAX_VALUE;
     // Only the thread that writes the log uses these three.
     private long step;
@@ -93,7 +94,7 @@ public final class VolumeKeeper {
                 .map(snapshot -> saved(snapshot.toFile(), treeBytes.getAsLong() - logged))
                 .orElse(0L);
         storedBytes = Optional.of(treeBytes);
-        limitTree();
+        setLimits();
     }
 
     private static long saved(File snapshot, long treeBytes) {
@@ -104,12 +105,17 @@ public final class VolumeKeeper {
 
     /** The largest tree, uncompressed. What has been added since the last snapshot counts as incompressible. */
     public long maxStoredBytes() {
-        return Math.min(maxSnapshot, maxSnapshotOfOthers) + savedByCompression;
+        return Math.min(maxSnapshot, others.maxSnapshot()) + savedByCompression;
+    }
+
+    /** See {@link VolumeBudget#maxUnapplied}. */
+    public long maxUnappliedBytes() {
+        return Math.min(maxUnapplied, others.maxUnapplied());
     }
 
     /** @param volumeBytes the size of another member's volume, which must hold the tree too; 0 for none */
     public void fitInto(long volumeBytes) {
-        maxSnapshotOfOthers = new VolumeBudget(new DiskSpace("", volumeBytes, volumeBytes), 0).maxSnapshot();
+        others = new VolumeBudget(new DiskSpace("", volumeBytes, volumeBytes), 0);
     }
 
     /** Follows a volume that was enlarged or that other files fill, and deletes old files if space is low. */
@@ -208,12 +214,13 @@ public final class VolumeKeeper {
         } catch (IOException e) {
             LOG.warn("cannot delete old snapshots and logs ({})", e.toString());
         }
-        return limitTree();
+        return setLimits();
     }
 
     /** Only while no other thread makes room: a file that is deleted during a measurement counts as another's. */
-    private Budgets limitTree() {
+    private Budgets setLimits() {
         Budgets now = measure();
+        maxUnapplied = now.log().maxUnapplied();
         if (!now.data().space().isFull()) { // otherwise the member stops, and the others have their own room
             maxSnapshot = Math.max(now.data().maxSnapshot(), now.data().space().reserve() / SMALL_TREE_DIVISOR);
         }

@@ -60,6 +60,23 @@ final class VolumeKeeperTest {
         assertThat(keeper.maxStoredBytes()).isEqualTo(8 * MIB);
     }
 
+    @Test
+    void writesInFlightFitIntoTheLogsOwnVolume_andIntoTheSmallestOfTheOthers() throws IOException {
+        VolumeKeeper keeper = new VolumeKeeper(
+                new DatabaseFiles(root, root),
+                () -> List.of(new DiskSpace("", 10_000 * MIB, 10_000 * MIB), new DiskSpace("", 640 * MIB, 1000 * MIB)),
+                () -> LogReaders.NONE,
+                new Random(1));
+        keeper.loaded(() -> 0);
+        assertThat(keeper.maxUnappliedBytes()).isEqualTo(20 * MIB);
+
+        keeper.fitInto(320 * MIB);
+        assertThat(keeper.maxUnappliedBytes()).isEqualTo(10 * MIB);
+
+        keeper.fitInto(0);
+        assertThat(keeper.maxUnappliedBytes()).isEqualTo(20 * MIB);
+    }
+
     /** The free space and the member's own files are measured one after the other. */
     @Test
     void aSnapshotThatIsDeletedWhileTheLogChecksItsRoomDoesNotLowerTheLimit() throws IOException {

@@ -38,6 +38,7 @@ import org.apache.hc.core5.http.impl.io.SocketHolder;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.MessageSupport;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.io.Closer;
 import org.apache.hc.core5.util.Timeout;
 
 /**
@@ -242,11 +243,7 @@ final class Connection implements AutoCloseable {
     /** Sends no TLS close message, because that could wait for the peer. */
     @Override
     public void close() {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            // closed anyway
-        }
+        Closer.closeQuietly(channel);
     }
 
     /** HttpCore's connection, which reads from the given stream. */

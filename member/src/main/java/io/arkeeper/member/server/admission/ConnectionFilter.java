@@ -30,11 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConnectionFilter implements AutoCloseable {
 
-    /** Is told the reason of each connection that was closed. */
-    public interface Tally {
-        void refused(RefusalReason reason);
-    }
-
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionFilter.class);
 
     private final String port;
@@ -43,7 +38,7 @@ public final class ConnectionFilter implements AutoCloseable {
     private final BlockedAddresses blocked;
     private final int most;
     private final Duration timeout;
-    private final Tally tally;
+    private final Consumer<RefusalReason> tally;
     private final Map<Socket, Future<?>> waiting = new LinkedHashMap<>(); // their deadlines, in the order of arrival
     private final ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor();
     private final ScheduledThreadPoolExecutor clock;
@@ -55,6 +50,7 @@ public final class ConnectionFilter implements AutoCloseable {
      * @param blocked addresses whose connections are closed at once
      * @param most how many may wait at once
      * @param timeout how long each may take
+     * @param tally is told the reason of each connection that was closed
      */
     public ConnectionFilter(
             String port,
@@ -63,7 +59,7 @@ public final class ConnectionFilter implements AutoCloseable {
             BlockedAddresses blocked,
             int most,
             Duration timeout,
-            Tally tally) {
+            Consumer<RefusalReason> tally) {
         this.port = port;
         this.parser = parser;
         this.check = check;
@@ -85,7 +81,7 @@ public final class ConnectionFilter implements AutoCloseable {
             blocked.trust(socket.getInetAddress());
         }
         if (blocked.isBlocked(socket.getInetAddress())) {
-            tally.refused(RefusalReason.BARRED);
+            tally.accept(RefusalReason.BARRED);
             Closer.closeQuietly(socket); // no handshake has begun, so this does not wait
             return;
         }
@@ -127,7 +123,7 @@ public final class ConnectionFilter implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.warn("closes a connection to the {} port from {}", port, socket.getRemoteSocketAddress(), e);
             Closer.closeQuietly(socket);
-            tally.refused(RefusalReason.MALFORMED);
+            tally.accept(RefusalReason.MALFORMED);
         }
     }
 
@@ -166,7 +162,7 @@ public final class ConnectionFilter implements AutoCloseable {
     private boolean dismiss(Socket socket, RefusalReason reason) {
         boolean waited = remove(socket);
         if (waited) {
-            tally.refused(reason);
+            tally.accept(reason);
             Thread.startVirtualThread(() -> Closer.closeQuietly(socket)); // closing may wait for a handshake
         }
         return waited;

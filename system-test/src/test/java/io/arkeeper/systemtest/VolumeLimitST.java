@@ -242,6 +242,32 @@ final class VolumeLimitST {
         noVolumeIsDamaged();
     }
 
+    /** A flood that waited in the leader's queue would keep each read of the leader's other clients behind all its writes. */
+    @Test
+    void aFloodThatWaitsForTheVolumeDoesNotHoldUpAReaderAtTheLeader() throws Exception {
+        SlowFsync fsync = SlowFsync.compiledIn(root);
+        start("heap: 2G\n" + fsync.values(), "48m");
+        byte[] data = new byte[100_000];
+        int flood = 1000;
+        try (ZooKeeper reader = TestEnsemble.connect(ensemble.clientsOf(ensemble.leader()));
+                ZooKeeper writer = TestEnsemble.connect(ensemble.clientsOf(ensemble.leader()))) {
+            String path = create(reader, "/large", data);
+            for (String pod : ensemble.names()) {
+                fsync.delay(pod, Duration.ofMillis(50));
+            }
+
+            for (int i = 0; i < flood; i++) {
+                writer.setData(path, data, -1, (_, _, _, _) -> {}, null);
+            }
+
+            for (int before = 0; before < flood; ) {
+                int seen = reader.exists(path, false).getVersion();
+                assertThat(seen - before).as("writes between two reads").isLessThan(flood / 4);
+                before = seen;
+            }
+        }
+    }
+
     @Test
     void aLeakIsRefusedOnVolumesThatOtherFilesHaveFilledTo91Percent() throws Exception {
         start("{}", "48m");

@@ -55,10 +55,11 @@ public final class HeapUse {
 
     /**
      * The requests of the server that serves from now on. Connections that have a request in flight are throttled at half of
-     * the share, which leaves the other half to the others.
+     * the share, which leaves the other half to the others. They are also throttled before their writes would make the leader
+     * wait for the volume, because its readers would wait too: requests count four times, so at 3/4 of {@code maxUnapplied}.
      */
-    public RequestsUnderWay requestsOfNewServer() {
-        underWay = new RequestsUnderWay(() -> queues() / 2, arriving::admit);
+    public RequestsUnderWay requestsOfNewServer(LongSupplier maxUnapplied) {
+        underWay = new RequestsUnderWay(() -> Math.min(queues() / 2, 3 * maxUnapplied.getAsLong()), arriving::admit);
         return underWay;
     }
 

@@ -1,9 +1,9 @@
 package io.arkeeper.member.server.peer;
 
-import io.arkeeper.core.HeapShares;
 import io.arkeeper.member.server.applications.Confinement;
 import io.arkeeper.member.server.hold.HoldableConnection;
 import io.arkeeper.member.server.limits.BoundedResponseCache;
+import io.arkeeper.member.server.limits.HeapUse;
 import io.arkeeper.member.server.limits.OverloadLog;
 import io.arkeeper.member.server.login.ClientLogin;
 import io.arkeeper.member.server.requests.ConfinedRequests;
@@ -40,21 +40,21 @@ public final class ServerHooks {
     public ServerHooks(ZooKeeperServer server, PeerParts parts) {
         this.server = server;
         this.parts = parts;
-        HeapShares shares = parts.options().context().heap().shares();
+        HeapUse heap = parts.options().context().heap();
         OverloadLog overloads = parts.options().context().overloads();
-        this.flood = new FloodControl(parts.options().context().heap().requestsOfNewServer(), overloads);
+        this.flood = new FloodControl(heap.requestsOfNewServer(parts.options().volume()::maxUnappliedBytes), overloads);
         this.stats = RequestStats.of(server, parts.options().inbox(), flood, confinement(), request -> database()
                 .watchLimit()
                 .served(request));
         this.confined = new ConfinedRequests(
                 confinement(), path -> server.getZKDatabase().getNode(path) != null);
-        this.data = cache(ZooKeeperServer.GET_DATA_RESPONSE_CACHE_SIZE, shares, "getData");
-        this.children = cache(ZooKeeperServer.GET_CHILDREN_RESPONSE_CACHE_SIZE, shares, "getChildren");
+        this.data = cache(ZooKeeperServer.GET_DATA_RESPONSE_CACHE_SIZE, heap, "getData");
+        this.children = cache(ZooKeeperServer.GET_CHILDREN_RESPONSE_CACHE_SIZE, heap, "getChildren");
     }
 
-    private static ResponseCache cache(String sizeKey, HeapShares shares, String requestType) {
+    private static ResponseCache cache(String sizeKey, HeapUse heap, String requestType) {
         int size = Integer.getInteger(sizeKey, ResponseCache.DEFAULT_RESPONSE_CACHE_SIZE);
-        return new BoundedResponseCache(size, shares.answerCache(), requestType);
+        return new BoundedResponseCache(size, heap.shares().answerCache(), requestType);
     }
 
     /** @param answer answers the request for a session. False tells the client that its session has expired */

@@ -10,7 +10,7 @@ import org.apache.zookeeper.server.ServerAccess;
 import org.apache.zookeeper.server.ServerCnxn;
 
 /**
- * Decides when a server reads a connection later: while the {@link RequestsUnderWay} of all connections take too much heap.
+ * Decides when a server reads a connection later: while the {@link RequestsUnderWay} of all connections take too much room.
  *
  * <p><b>Invariant.</b> A connection waits only while a request of its own is unanswered, and ZooKeeper asks again at each answer.
  * So its client keeps getting answers, each of its requests renews its session, and a client with one request at a time never

@@ -60,7 +60,7 @@ final class HeapUseTest {
     @Test
     void aRequestWaitsWhileThoseInFlightFillWhatTheTreeLeaves() {
         HeapUse heap = heap(128, 100 * MIB);
-        RequestsUnderWay inFlight = heap.requestsOfNewServer();
+        RequestsUnderWay inFlight = heap.requestsOfNewServer(() -> 1024L * MIB);
         Request first = request(3 * MIB);
         inFlight.begins(first);
         assertThat(isReadAtOnce(heap, 5000)).isTrue();
@@ -75,7 +75,7 @@ final class HeapUseTest {
     @Test
     void aLargeRequestWaitsAtLargeRequestBytes_andASmallerOneDoesNot() {
         HeapUse heap = heap(2048, MIB);
-        RequestsUnderWay inFlight = heap.requestsOfNewServer();
+        RequestsUnderWay inFlight = heap.requestsOfNewServer(() -> 1024L * MIB);
         Request first = request(MIB - 1);
         inFlight.begins(first);
 

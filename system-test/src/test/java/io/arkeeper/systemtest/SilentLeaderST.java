@@ -26,6 +26,7 @@ final class SilentLeaderST {
     private static final String LEADER_STEPS_DOWN = "stops leading: it has heard no majority";
     private static final Duration BEYOND_THE_LIMIT = Duration.ofMillis(3500); // and well within syncTicks
     private static final Duration SHORT_LOSS = Duration.ofSeconds(1);
+    private static final int LOSSES = 8;
 
     @TempDir
     private Path root;
@@ -94,7 +95,7 @@ final class SilentLeaderST {
         }
     }
 
-    /** TCP's backoff makes the silence longer than the loss. */
+    /** TCP's backoff makes the silence longer than the loss, by a time that depends on the packets in flight. */
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{stockZooKeeper: true}"})
     @Tag("long")
@@ -107,11 +108,13 @@ final class SilentLeaderST {
             Optional<Long> before = epoch(ensemble);
             assertEpochStays(ensemble, before, "while a promise, if there is one, reaches the followers");
 
-            network.cut(links);
-            Thread.sleep(SHORT_LOSS); // the length of the fault
-            network.restore();
+            for (int loss = 1; loss <= LOSSES; loss++) {
+                network.cut(links);
+                Thread.sleep(SHORT_LOSS); // the length of the fault
+                network.restore();
 
-            assertEpochStays(ensemble, before, "after the loss");
+                assertEpochStays(ensemble, before, "after loss " + loss);
+            }
             assertThat(watcher.seen()).isEmpty();
         } catch (NetworkUnavailable e) {
             abort(e.getMessage());

@@ -56,7 +56,8 @@ public final class MajorityWatch implements AutoCloseable {
         Duration period = rules.heartbeatPeriod();
         this.promise = new Promise(limit, rules.syncTime(), period);
         this.followers = new HeardFollowers(limit, period);
-        this.beating = new Loop("heartbeat", period, this::beat);
+        // TCP starts its backoff as late as the second lost heartbeat, so their distance adds to a silence twice.
+        this.beating = new Loop("heartbeat", period.dividedBy(3), this::beat);
         this.listening = new Loop("majority-watch", period, this::listen);
     }
 

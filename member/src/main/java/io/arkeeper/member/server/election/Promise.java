@@ -19,7 +19,7 @@ public final class Promise {
 
     /**
      * @param syncTime after which ZooKeeper's own leader steps down
-     * @param period between two heartbeats
+     * @param period between two calls of {@link #heardMajority}
      */
     public Promise(Duration limit, Duration syncTime, Duration period) {
         this.period = period;
@@ -40,7 +40,7 @@ public final class Promise {
         return Optional.of(limit);
     }
 
-    /** Called as often as heartbeats are sent, while a majority was heard within the limit. */
+    /** Called once a period, while a majority was heard within the limit. */
     public synchronized void heardMajority() {
         hadMajority = true;
         heardSinceShort = heardSinceShort.plus(period);

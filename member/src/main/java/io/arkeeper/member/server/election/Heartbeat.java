@@ -24,7 +24,7 @@ public record Heartbeat(Optional<Duration> stepsDownAfter, OptionalLong sentNano
     private static final int MIN_LENGTH = Long.BYTES + 1; // later versions may append fields
 
     /**
-     * The longest time between two heartbeats. What a member knows of the leader's majority is up to three periods old, and the
+     * At most this passes between heartbeats. What a member knows of the leader's majority is up to three periods old, and the
      * lease of the shortest session must outlast that.
      *
      * @param limit the silence that ends a term

@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class MajorityWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MajorityWatch.class);
+    /** TCP may start its backoff only at the second lost heartbeat, so their interval adds to a silence twice. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofMillis(80);
 
     private final FailoverRules rules;
     private final QuorumPeer peer;
@@ -56,8 +58,7 @@ public final class MajorityWatch implements AutoCloseable {
         Duration period = rules.heartbeatPeriod();
         this.promise = new Promise(limit, rules.syncTime(), period);
         this.followers = new HeardFollowers(limit, period);
-        // TCP starts its backoff as late as the second lost heartbeat, so their distance adds to a silence twice.
-        this.beating = new Loop("heartbeat", period.dividedBy(3), this::beat);
+        this.beating = new Loop("heartbeat", Collections.min(List.of(period, LONGEST_INTERVAL)), this::beat);
         this.listening = new Loop("majority-watch", period, this::listen);
     }
 

@@ -179,6 +179,13 @@ public final class SharedTree {
                             .isEqualTo(alone(client, member, attempt, path + missing));
                     continue;
                 }
+                if (attempt.type() == OpCode.reconfig) {
+                    // It has no path. ZooKeeper checks the new quorum, which an election changes, before the ACL.
+                    assertThat(ask(session, attempt, client.home()).code())
+                            .as(what)
+                            .isIn(Code.NOAUTH, Code.NEWCONFIGNOQUORUM);
+                    continue;
+                }
                 for (Client other : others) {
                     if (other.equals(stranger) && attempt.kind() == Kind.READ) {
                         // Outside all entries, an application may learn that a znode is missing.

@@ -8,15 +8,18 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.arkeeper.cli.ensemble.doctor.MemberAdvice;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -202,9 +205,14 @@ final class OneHolderST {
         writer.create("/written", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
 
         awaitStalledDisk(leader);
+        await("it says that it no longer leads")
+                .atMost(TestEnsemble.DEADLINE)
+                .until(() -> ensemble.ask(leader).map(MemberReport::role), Optional.of(ServerRole.LOOKING)::equals);
         assertAllDisconnectedFirst(ofLeader);
         assertThat(ofFollower.firstSeen()).isEmpty();
         assertThat(ensemble.leaderOtherThan(leader)).isNotEqualTo(leader);
+        Thread.sleep(Duration.ofSeconds(62)); // the fault outlasts the liveness probe's limit
+        assertThat(ensemble.liveness(leader)).startsWith("its disk is stalled");
         disks.restore();
         ensemble.awaitReady();
     }

@@ -355,6 +355,11 @@ public final class TestEnsemble implements AutoCloseable {
                 .findFirst());
     }
 
+    /** The text with which a member answers its liveness probe. */
+    String liveness(String pod) {
+        return HttpGet.from(pods.address(pod), HTTP, "/livez", QUESTION).body();
+    }
+
     /** Waits for a leader that is ready, and returns its pod. */
     String leader() {
         return eventually("a member leads", () -> names().stream()

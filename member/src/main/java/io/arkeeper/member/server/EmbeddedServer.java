@@ -219,7 +219,9 @@ public final class EmbeddedServer {
         if (running == null || !running.isAlive()) {
             return Optional.empty();
         }
-        Optional.ofNullable(running.getActiveServer()).ifPresent(running.parts().applyThread()::check);
+        Optional.ofNullable(running.getActiveServer())
+                .filter(_ -> stalledDisk().isEmpty()) // the check waits for a shutdown, which waits for the disk
+                .ifPresent(running.parts().applyThread()::check);
         return Optional.of(ServerViews.of(running));
     }
 

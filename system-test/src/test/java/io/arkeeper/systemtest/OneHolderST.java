@@ -217,6 +217,33 @@ final class OneHolderST {
         ensemble.awaitReady();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTermThatEndsBeforeTheDiskCountsAsStalledEndsForAllMembers(boolean leads) throws Exception {
+        start("{syncTicks: 15, initTicks: 15}");
+        String hung = leads ? leader : follower;
+        String healthy = ensemble.pod((ordinal(leader) + 2) % 3);
+        ZooKeeper writer = open(TestEnsemble.connect(ensemble.clientsOf(healthy)));
+        SilentLeaderST.awaitPromise(ensemble);
+        disks.hang(hung);
+        writer.create("/before", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+
+        network.stall(leads ? Set.of(link(follower, leader), link(healthy, leader)) : Set.of(link(leader, follower)));
+        await("it says that its term has ended")
+                .atMost(TestEnsemble.DEADLINE)
+                .until(() -> ensemble.ask(hung).map(MemberReport::role), Optional.of(ServerRole.LOOKING)::equals);
+        network.restore();
+        assertThat(ensemble.leaderOtherThan(hung)).isNotEqualTo(hung);
+        assertThat(ensemble.log(healthy)).doesNotContain("the leader has sent nothing");
+
+        MemberReport report = ensemble.ask(hung).orElseThrow();
+        assertThat(report.ready()).isFalse();
+        assertThat(report.cause()).isNotEqualTo(Optional.of(Cause.DISK_STALLED));
+        awaitStalledDisk(hung);
+        disks.restore();
+        ensemble.awaitReady();
+    }
+
     @Test
     @Tag("long")
     void aSingleMemberWhoseDiskHangsGoesOnAnsweringReads() throws Exception {

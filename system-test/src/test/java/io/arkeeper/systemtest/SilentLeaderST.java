@@ -32,7 +32,7 @@ final class SilentLeaderST {
     private Path root;
 
     /** A leader promises to step down once it has heard its majority. Each follower logs the limit that follows from that. */
-    private static void awaitPromise(TestEnsemble ensemble) {
+    static void awaitPromise(TestEnsemble ensemble) {
         await().atMost(TestEnsemble.DEADLINE).untilAsserted(() -> {
             String leader = ensemble.leader();
             String limit = "the silence limit for the leader of epoch %d is"

@@ -46,7 +46,6 @@ import org.apache.zookeeper.server.auth.ProviderRegistry;
 import org.apache.zookeeper.server.quorum.AdoptingPeer;
 import org.apache.zookeeper.server.quorum.GuardedLeader;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
-import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
@@ -177,8 +176,7 @@ public final class EmbeddedServer {
 
     /** The time within which a write of the log must end, if the current one has not. */
     public Optional<Duration> stalledDisk() {
-        return Optional.ofNullable(peer)
-                .filter(Thread::isAlive)
+        return runningPeer()
                 .map(running -> running.parts().rules())
                 .filter(FailoverRules::hasStalledDisk)
                 .map(FailoverRules::syncTime);
@@ -197,10 +195,11 @@ public final class EmbeddedServer {
     /** Ends {@link #run()} cleanly: clients are disconnected, the log is flushed. */
     public void shutdown() {
         stopped = true;
-        GuardedPeer running = peer;
-        if (running != null && running.isAlive()) {
-            running.shutdown();
-        }
+        runningPeer().ifPresent(GuardedPeer::shutdown);
+    }
+
+    private Optional<GuardedPeer> runningPeer() {
+        return Optional.ofNullable(peer).filter(Thread::isAlive);
     }
 
     /** Whether the peer's thread ended within the time. */
@@ -215,14 +214,11 @@ public final class EmbeddedServer {
 
     /** What the server does now; empty before its database is loaded. */
     public Optional<ServerView> view() {
-        GuardedPeer running = peer;
-        if (running == null || !running.isAlive()) {
-            return Optional.empty();
-        }
-        Optional.ofNullable(running.getActiveServer())
-                .filter(_ -> stalledDisk().isEmpty()) // the check waits for a shutdown, which waits for the disk
-                .ifPresent(running.parts().applyThread()::check);
-        return Optional.of(ServerViews.of(running));
+        runningPeer()
+                .filter(running -> !running.awaitsItsDisk()) // the check would wait for the shutdown
+                .map(QuorumPeer::getActiveServer)
+                .ifPresent(server -> peer.parts().applyThread().check(server));
+        return runningPeer().map(ServerViews::of);
     }
 
     /** Empty before its database is loaded. */
@@ -238,10 +234,7 @@ public final class EmbeddedServer {
     }
 
     private Optional<AccountedTree> accountedTree() {
-        return Optional.ofNullable(peer)
-                .filter(Thread::isAlive)
-                .flatMap(GuardedPeer::database)
-                .map(MemberDatabase::tree);
+        return runningPeer().flatMap(GuardedPeer::database).map(MemberDatabase::tree);
     }
 
     /** Empty unless this server serves. */
@@ -287,9 +280,7 @@ public final class EmbeddedServer {
 
     /** Whether this server leads and serves. */
     public boolean leads() {
-        GuardedPeer running = peer;
-        return running != null
-                && running.leader != null
+        return runningPeer().map(running -> running.leader).isPresent()
                 && view().filter(ServerView::serving).isPresent();
     }
 
@@ -299,12 +290,10 @@ public final class EmbeddedServer {
      * @param asked the members to look for among the followers
      */
     public Optional<LeaderView> leading(Collection<MemberId> asked) {
-        GuardedPeer running = peer;
-        Leader leader = running == null ? null : running.leader;
-        if (leader == null || !view().filter(ServerView::serving).isPresent()) {
-            return Optional.empty();
-        }
-        return Optional.of(ServerViews.ofLeader(running, leader, asked));
+        return runningPeer()
+                .map(running -> running.leader)
+                .filter(_ -> view().filter(ServerView::serving).isPresent())
+                .map(leader -> ServerViews.ofLeader(peer, leader, asked));
     }
 
     private final class Failures implements ServerFailures {

@@ -40,6 +40,11 @@ public record FailoverRules(QuorumPeer peer, Failover values) {
                 && log.writingFor().compareTo(syncTime()) >= 0;
     }
 
+    public boolean isWritingLog() {
+        return peer.getTxnFactory() instanceof GuardedTxnSnapLog log
+                && log.writingFor().isPositive();
+    }
+
     public Duration tick() {
         return Duration.ofMillis(peer.getTickTime());
     }

@@ -16,6 +16,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -29,6 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class GuardedLeader extends Leader {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardedLeader.class);
+    private static final long SLOW_SHUTDOWN_MILLIS = 500;
 
     private final PeerParts parts;
     private final GuardedLeaderServer server;
@@ -64,9 +67,9 @@ public final class GuardedLeader extends Leader {
     @Override
     void shutdown(String reason) {
         term.end();
-        if (parts.rules().hasStalledDisk()) { // ZooKeeper would let the followers go only after its log is written
-            getLearners().forEach(LearnerHandler::shutdown);
-        }
+        // ZooKeeper lets the learners go only after its log is written. Until then they get answers, and so they stay.
+        CompletableFuture.delayedExecutor(SLOW_SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                .execute(() -> getLearners().forEach(LearnerHandler::shutdown));
         super.shutdown(reason);
     }
 

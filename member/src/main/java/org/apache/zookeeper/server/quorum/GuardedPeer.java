@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
+import io.arkeeper.member.server.election.FailoverRules;
 import io.arkeeper.member.server.election.ServerNames;
 import io.arkeeper.member.server.peer.MemberDatabase;
 import io.arkeeper.member.server.peer.PeerOptions;
@@ -51,7 +52,9 @@ public class GuardedPeer extends QuorumPeer {
 
     /** Whether its term has ended, and it waits for its disk. ZooKeeper's state still says that it leads or follows then. */
     public final boolean awaitsItsDisk() {
-        return !inTerm && parts.rules().hasStalledDisk();
+        FailoverRules rules = parts.rules();
+        // The state is BROADCAST until the term's shutdown ends, which any write of the log holds up.
+        return !inTerm && (getZabState() == ZabState.BROADCAST ? rules.isWritingLog() : rules.hasStalledDisk());
     }
 
     /** See {@link ElectionPort#callAgain}. */

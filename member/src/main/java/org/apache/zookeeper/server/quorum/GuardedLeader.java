@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class GuardedLeader extends Leader {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardedLeader.class);
-    private static final long SLOW_SHUTDOWN_MILLIS = 500;
 
     private final PeerParts parts;
     private final GuardedLeaderServer server;
@@ -68,7 +67,8 @@ public final class GuardedLeader extends Leader {
     void shutdown(String reason) {
         term.end();
         // ZooKeeper lets the learners go only after its log is written. Until then they get answers, and so they stay.
-        CompletableFuture.delayedExecutor(SLOW_SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+        long grace = parts.rules().hasStalledDisk() ? 0 : 500;
+        CompletableFuture.delayedExecutor(grace, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                 .execute(() -> getLearners().forEach(LearnerHandler::shutdown));
         super.shutdown(reason);
     }

@@ -15,7 +15,6 @@ import io.arkeeper.core.membership.MembershipStep;
 import io.arkeeper.core.membership.MembershipStep.Change;
 import io.arkeeper.core.membership.Presence;
 import io.arkeeper.core.report.MemberReport;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -87,11 +86,9 @@ public final class ScaleCheck {
     }
 
     private static Map<MemberId, Presence> presences(EnsembleSnapshot now, Set<String> unavailable) {
-        Map<MemberId, Presence> seen = new HashMap<>();
-        now.members().values().stream()
+        return now.members().values().stream()
                 .filter(member -> member.ready() && !unavailable.contains(member.name()))
-                .forEach(member -> seen.put(new MemberId(member.id()), Presence.IN_SYNC));
-        return seen;
+                .collect(Collectors.toMap(member -> new MemberId(member.id()), _ -> Presence.IN_SYNC, (a, _) -> a));
     }
 
     private static Optional<String> remove(EnsembleView view) {

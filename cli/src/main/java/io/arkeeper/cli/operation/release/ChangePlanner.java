@@ -36,11 +36,15 @@ import java.util.stream.Collectors;
 record ChangePlanner(ClusterRelease target, Supplier<ChartRenderer> chart) {
 
     /** @throws CommandFailure if the change cannot work */
-    PlannedChange plan(BaseRevision base, ChartValues values) {
+    PlannedChange plan(BaseRevision base, ChartValues values) throws InterruptedException {
         GrowthSteps volumes = new GrowthSteps(target, base.release());
         volumes.refuseInterrupted();
         RenderedManifest after = target.render(chart.get(), values);
         EnsembleSnapshot now = target.snapshots().read().requireAnswers();
+        if (now.config().isPresent() && !now.health().hasQuorum()) {
+            Thread.sleep(3_000); // for an election, as after a change that has just removed the leader
+            now = target.snapshots().read().requireAnswers();
+        }
         RenderedManifest before = RenderedManifest.of(base.release().manifest());
         LiveObjects live = LiveObjects.of(after, target.cluster(), target.namespace());
         refuseOtherChartsStatefulSet(after, live);

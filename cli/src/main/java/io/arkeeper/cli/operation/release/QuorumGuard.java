@@ -42,8 +42,7 @@ record QuorumGuard(ClusterRelease target, EnsembleSnapshot now) {
         if (ScaleCheck.areVotersUnknown(now)) {
             throw unsafe(ExitCode.NO_QUORUM, servers, "No member answers, so the voters are not known.");
         }
-        boolean hasFormed = now.config().isPresent();
-        if (hasFormed && !now.health().hasQuorum()) {
+        if (now.config().isPresent() && !now.health().hasQuorum()) {
             throw unsafe(ExitCode.NO_QUORUM, servers, now.sentence());
         }
         Optional<String> obstacle = ScaleCheck.obstacle(now, servers);

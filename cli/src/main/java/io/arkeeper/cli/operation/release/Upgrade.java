@@ -101,7 +101,7 @@ public final class Upgrade {
     }
 
     /** Plans once more, because members may have failed, or objects been edited, while the question was open. */
-    private boolean isStillRight(PlannedChange planned) {
+    private boolean isStillRight(PlannedChange planned) throws InterruptedException {
         return !new ReleaseGuard(target)
                         .hasChangedSince(Optional.of(planned.base().newest()))
                 && planner.plan(planned.base(), planned.values()).changesTheSameAs(planned);

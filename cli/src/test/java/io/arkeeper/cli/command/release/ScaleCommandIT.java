@@ -128,6 +128,18 @@ final class ScaleCommandIT {
     }
 
     @Test
+    void aShortElectionIsWaitedFor() {
+        String leader = "myzk-zookeeper-2";
+        FakeCluster cluster = installed(3).looking(leader);
+        cluster.meanwhile("/pods?labelSelector", 2, () -> cluster.reporting(leader, Map.of("version", "0.4.0")));
+
+        Run run = scale(cluster, "5", "--dry-run");
+
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+        assertThat(run.out()).contains("3 members become 5\n");
+    }
+
+    @Test
     void anUnknownQuorumIsReportedAsUnknown() {
         FakeCluster cluster = installed(3).silent("myzk-zookeeper-0").silent("myzk-zookeeper-1");
 

@@ -41,12 +41,16 @@ record ChangePlanner(ClusterRelease target, Supplier<ChartRenderer> chart) {
         volumes.refuseInterrupted();
         RenderedManifest after = target.render(chart.get(), values);
         EnsembleSnapshot now = target.snapshots().read().requireAnswers();
-        if (now.config().isPresent() && !now.health().hasQuorum()) {
+        boolean areReady = now.members().values().stream().allMatch(member -> member.ready());
+        if (now.config().isPresent() && !(areReady && now.health().hasQuorum())) {
             Thread.sleep(3_000); // for an election, as after a change that has just removed the leader
             now = target.snapshots().read().requireAnswers();
         }
         RenderedManifest before = RenderedManifest.of(base.release().manifest());
         LiveObjects live = LiveObjects.of(after, target.cluster(), target.namespace());
+        if (new ReleaseGuard(target).hasChangedSince(Optional.of(base.newest()))) {
+            throw new ReleaseGuard.Overtaken();
+        }
         refuseOtherChartsStatefulSet(after, live);
         UpgradePlan plan = UpgradePlan.of(
                 before,

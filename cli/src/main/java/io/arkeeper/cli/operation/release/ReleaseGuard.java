@@ -24,9 +24,20 @@ record ReleaseGuard(ClusterRelease target) {
         boolean make(boolean isFirst) throws InterruptedException;
     }
 
+    /** Ends an attempt that has changed nothing, because another change came first. */
+    @SuppressWarnings("serial")
+    static final class Overtaken extends RuntimeException {}
+
     /** A plan from before another change would undo that change, so the whole attempt is repeated. */
     void untilNoneInterferes(String command, Listener listener, Attempt attempt) throws InterruptedException {
-        for (int number = 1; !attempt.make(number == 1); number++) {
+        for (int number = 1; ; number++) {
+            try {
+                if (attempt.make(number == 1)) {
+                    return;
+                }
+            } catch (Overtaken _) {
+                // the same as false
+            }
             if (number == MOST_ATTEMPTS) {
                 throw changedMeanwhile(command);
             }
@@ -60,28 +71,18 @@ record ReleaseGuard(ClusterRelease target) {
         if (parent.isPresent()) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
-                    "%s in %s is a release of the chart %s, and ZooKeeper is only a part of it; run 'helm %s %s -n %s' with that chart instead. Nothing was changed."
-                            .formatted(
-                                    target.name(),
-                                    target.place(),
-                                    parent.get(),
-                                    command,
-                                    target.name(),
-                                    target.namespace()));
+                    "%s in %s is a release of the chart %s, and ZooKeeper is only a part of it; run 'helm %s %1$s -n %s' with that chart instead. Nothing was changed."
+                            .formatted(target.name(), target.place(), parent.get(), command, target.namespace()));
         }
         Optional<String> other = OtherChart.of(release);
         if (other.isPresent()) {
+            String remedy = command.equals("uninstall")
+                    ? "remove it with 'helm uninstall %s -n %s'".formatted(target.name(), target.namespace())
+                    : moveOver();
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
                     "%s in %s is a release of another chart, %s; %s. Nothing was changed."
-                            .formatted(
-                                    target.name(),
-                                    target.place(),
-                                    other.get(),
-                                    command.equals("uninstall")
-                                            ? "remove it with 'helm uninstall %s -n %s'"
-                                                    .formatted(target.name(), target.namespace())
-                                            : moveOver()));
+                            .formatted(target.name(), target.place(), other.get(), remedy));
         }
     }
 
@@ -113,11 +114,9 @@ record ReleaseGuard(ClusterRelease target) {
 
     /** @param values the change, such as "set servers=5 in the values" */
     String renderingAgain(String values) {
+        String template = "template %s -n %s -f VALUES".formatted(target.name(), target.namespace());
         return "%s in Git, and render again with '%s'"
-                .formatted(
-                        values,
-                        target.installation()
-                                .line("template %s -n %s -f VALUES".formatted(target.name(), target.namespace())));
+                .formatted(values, target.installation().line(template));
     }
 
     /** @throws CommandFailure if there is any reason against a change that has not started */

@@ -57,12 +57,9 @@ public final class Upgrade {
     }
 
     private String wayBack(PlannedChange planned) {
+        int revision = planned.base().release().revision();
         return "to go back, run '%s' with the earlier values, or 'helm rollback %s %d -n %s'"
-                .formatted(
-                        target.line("upgrade"),
-                        target.name(),
-                        planned.base().release().revision(),
-                        target.namespace());
+                .formatted(target.line("upgrade"), target.name(), revision, target.namespace());
     }
 
     private boolean attempt(boolean isFirst) throws InterruptedException {

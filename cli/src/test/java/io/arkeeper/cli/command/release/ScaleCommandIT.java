@@ -140,6 +140,38 @@ final class ScaleCommandIT {
     }
 
     @Test
+    void theLastMemberOfAnElectionIsWaitedFor() {
+        String follower = "myzk-zookeeper-0";
+        FakeCluster cluster = installed(3).looking(follower);
+        cluster.meanwhile("/pods?labelSelector", 2, () -> cluster.reporting(follower, Map.of("version", "0.4.0")));
+
+        Run run = scale(cluster, "1", "--dry-run");
+
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+        assertThat(run.out()).contains("3 members become 1\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChangeThatArrivesDuringPlanningIsTheBaseOfThePlan(boolean elects) {
+        String leader = "myzk-zookeeper-4";
+        FakeCluster cluster = installed(5).keeping(release(3));
+        if (elects) {
+            cluster.looking(leader);
+        }
+        cluster.meanwhile(
+                "/pods?labelSelector", elects ? 2 : 1, () -> cluster.reporting(leader, Map.of("version", "0.4.0"))
+                        .keeping(pendingToFive(LONG_AGO).in("deployed")));
+
+        Run run = scale(cluster, "7", "--dry-run");
+
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+        assertThat(run.out())
+                .startsWith("myzk was changed in the meantime; planning again\n")
+                .contains("5 members become 7\n");
+    }
+
+    @Test
     void anUnknownQuorumIsReportedAsUnknown() {
         FakeCluster cluster = installed(3).silent("myzk-zookeeper-0").silent("myzk-zookeeper-1");
 

@@ -76,6 +76,18 @@ final class UpgradeCommandIT {
     }
 
     @Test
+    void valuesThatAnotherUpgradeSetsDuringPlanningAreResetToo() throws IOException {
+        Map<String, Object> others = Map.of("tls", VALUES.get("tls"), "logLevel", "DEBUG");
+        HelmSecret second = new HelmSecret(2, "deployed", LONG_AGO, others, rendered(others));
+        cluster.meanwhile("/pods?labelSelector", 1, () -> cluster.keeping(second));
+
+        assertThat(run("upgrade --dry-run --reset-values --set tls.enabled=true")
+                        .out())
+                .containsSubsequence("planning again", "DEBUG", "INFO")
+                .doesNotContain("nothing changes");
+    }
+
+    @Test
     void turningTlsOnWarnsBeforeTheQuestion_unlessClientPortStaysOpen() throws IOException {
         cluster = FakeCluster.installed(new HelmSecret(1, "deployed", LONG_AGO, Map.of(), rendered(Map.of())));
 

@@ -186,6 +186,7 @@ final class ApplicationsST {
     }
 
     @Test
+    @Tag("alone") // beside other ensembles, four members with TLS can need all of the deadline to start
     void noRequestAndNoEventCrossesToAnotherApplication() throws Exception {
         start("{}");
         tree.assertAllowedAtHome(kafka, address(OBSERVER));

@@ -41,14 +41,12 @@ public final class CompactWatchManager implements IWatchManager {
     /** A path and the modes of its watchers. Many paths have one watcher, which needs no hash table. */
     private static final class WatchedPath {
         private final String path;
+        private final long bytes; // kept, because all clients wait while the watches of a connection are removed
         private Map<Watcher, WatchStats> watchers = Map.of();
 
         WatchedPath(String path) {
             this.path = path;
-        }
-
-        long bytes() {
-            return PATH + AccountedTree.COST.ofArray(ZnodeCost.utf8Length(path));
+            this.bytes = PATH + AccountedTree.COST.ofArray(ZnodeCost.utf8Length(path));
         }
 
         WatchStats modesOf(Watcher watcher) {
@@ -163,20 +161,20 @@ public final class CompactWatchManager implements IWatchManager {
             watched.remove(watcher);
             if (watched.watchers.isEmpty()) {
                 byPath.remove(watched.path);
-                pathBytes -= watched.bytes();
+                pathBytes -= watched.bytes;
             }
             Watches own = byWatcher.get(watcher);
             own.paths.remove(watched);
-            own.bytes -= WATCH + watched.bytes();
+            own.bytes -= WATCH + watched.bytes;
             if (own.paths.isEmpty()) {
                 byWatcher.remove(watcher);
             }
         } else {
-            pathBytes += watched.watchers.isEmpty() ? watched.bytes() : 0;
+            pathBytes += watched.watchers.isEmpty() ? watched.bytes : 0;
             watched.put(watcher, modes);
             Watches own = byWatcher.computeIfAbsent(watcher, _ -> new Watches());
             if (own.paths.add(watched)) {
-                own.bytes += WATCH + watched.bytes();
+                own.bytes += WATCH + watched.bytes;
                 watches++;
             }
         }

@@ -149,6 +149,7 @@ final class RoundTripST {
             }
         }
         client.setData(top, "old".getBytes(UTF_8), -1);
+        awaitSweep(top, model);
         Map<String, Znode> before = read(top);
 
         interrupt(restoring + " --yes", top, seed % 2 != 0);
@@ -169,6 +170,18 @@ final class RoundTripST {
         assertThat(shell.run("arkeeper %s --yes".formatted(restoring))).contains("digests match");
 
         requireModel(top, model.znodes(), before);
+    }
+
+    /** ZooKeeper deletes emptied containers once a minute. One that goes during the restore would lose its version. */
+    private void awaitSweep(String top, RandomTree model) {
+        for (String path : model.znodes().descendingKeySet()) {
+            if (model.znodes().get(path).kind().isContainer()) {
+                eventually().until(() -> {
+                    Stat stat = client.exists(top + path, false);
+                    return stat == null || stat.getNumChildren() > 0 || stat.getCversion() == 0;
+                });
+            }
+        }
     }
 
     private void whileWriting(String path, Callable<?> command) throws Exception {

@@ -55,6 +55,7 @@ final class HostileTlsST {
     }
 
     @Test
+    @Tag("alone") // the flood does not wait for members that get no CPU time
     void malformedHandshakesDoNothing() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(
                         root,

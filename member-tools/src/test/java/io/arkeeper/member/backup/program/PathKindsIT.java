@@ -13,6 +13,7 @@ import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.cli.SetQuotaCommand;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 
 /** {@code restore --path} of containers and TTL nodes. */
@@ -40,7 +41,7 @@ final class PathKindsIT extends PathRestoreFixture {
         }
         long moment = mark();
         for (String name : client.getChildren("/kinds", false)) {
-            client.multi(Stream.of("/ttl", "/q0000000002", "") // at once, or ZooKeeper may delete the container first
+            client.multi(Stream.of("/ttl", "/q0000000002", "")
                     .map(child -> Op.delete("/kinds/" + name + child, -1))
                     .toList());
         }
@@ -53,6 +54,47 @@ final class PathKindsIT extends PathRestoreFixture {
         assertThat(now.znode("/kinds/7/ttl").orElseThrow().kind().ttl()).isEqualTo(86_400_000);
         assertThat(new StatsTrack(client.getData(Quotas.statPath("/kinds"), false, null)).getCount())
                 .isEqualTo(quota.getCountHardLimit());
+    }
+
+    /** Returns a moment at which the container had no data, and its child. */
+    private long emptiedContainer(String path) throws Exception {
+        client.multi(List.of(creation(path, CreateMode.CONTAINER), creation(path + "/child", CreateMode.PERSISTENT)));
+        long moment = mark();
+        client.setData(path, new byte[] {1}, -1);
+        client.delete(path + "/child", -1);
+        return moment;
+    }
+
+    @Test
+    void anEmptiedContainerThatStillExists_isRestoredInPlace() throws Exception {
+        long moment = emptiedContainer("/emptied");
+        int issued = issue("/emptied", 3);
+        Stat before = client.exists("/emptied", false);
+
+        assertThat(restore("/emptied", moment)).contains("RESULT");
+
+        Stat after = new Stat();
+        assertThat(client.getData("/emptied", false, after)).isNull();
+        assertThat(after.getCzxid()).isEqualTo(before.getCzxid());
+        assertThat(after.getVersion()).isGreaterThan(before.getVersion());
+        assertThat(client.getChildren("/emptied", false)).containsExactly("child");
+        assertThat(kinds("/emptied")).containsExactly("CONTAINER -1");
+        assertThat(issue("/emptied", 1)).isGreaterThan(issued);
+    }
+
+    @Test
+    void anEmptiedContainerThatGoesBeforeTheAnswer_failsTheRestore_andReturnsWithTheNext() throws Exception {
+        long moment = emptiedContainer("/swept");
+
+        assertThat(restore("/swept", moment, Map.of(), () -> client.multi(List.of(Op.delete("/swept", -1)))))
+                .contains("cannot create /swept/child: NONODE", "FAILED")
+                .doesNotContain("RESULT");
+        assertThat(restore("/swept", moment)).contains("RESULT");
+
+        Stat after = new Stat();
+        assertThat(client.getData("/swept", false, after)).isNull();
+        assertThat(after.getVersion()).as("the version in the backup").isZero();
+        assertThat(kinds("/swept", "/swept/child")).containsExactly("CONTAINER -1", "PERSISTENT -1");
     }
 
     /** By a replay of the backup, because clients cannot see kinds. */

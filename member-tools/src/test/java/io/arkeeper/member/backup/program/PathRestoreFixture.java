@@ -60,6 +60,7 @@ abstract class PathRestoreFixture {
     static final long SEED = Long.getLong("seed", 1);
     static final int LIMIT = 1_048_575;
     private static final String MAX_BUFFER = "jute.maxbuffer";
+    private static final String CLEANUP_PERIOD = "znode.container.checkIntervalMs";
 
     @TempDir
     static Path root;
@@ -71,6 +72,7 @@ abstract class PathRestoreFixture {
 
     @BeforeAll
     void start() throws Exception {
+        System.setProperty(CLEANUP_PERIOD, "3600000"); // an emptied container stays until a test deletes it
         TestNames.lead("127.0.77.1");
         Path users = new MountedSecret(root.resolve("users"))
                 .put(Map.of("app", "correct horse 1"))
@@ -91,6 +93,7 @@ abstract class PathRestoreFixture {
 
     @AfterAll
     void stop() throws InterruptedException {
+        System.clearProperty(CLEANUP_PERIOD);
         client.close();
         member.close();
         maxBuffer.ifPresentOrElse(

@@ -12,9 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Blobs in a directory, each a file named by its digest.
@@ -23,8 +20,6 @@ import java.util.stream.Stream;
  * crash.
  */
 public final class BlobDirectory implements BlobSource {
-
-    private static final Pattern NAME = Pattern.compile("[0-9a-f]{64}");
 
     private final Path directory;
 
@@ -77,19 +72,6 @@ public final class BlobDirectory implements BlobSource {
                 || !Digest.of(path(descriptor.digest())).equals(descriptor.digest())) {
             throw BundleFailure.notVerified(
                     "blob %s in %s is missing or damaged".formatted(descriptor.digest(), directory));
-        }
-    }
-
-    /** The files of all blobs, named by digest. */
-    public List<Path> files() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(
-                            file -> NAME.matcher(file.getFileName().toString()).matches())
-                    .sorted()
-                    .toList();
         }
     }
 

@@ -65,7 +65,8 @@ final class PullTest {
         for (Descriptor layer : manifest.layers()) {
             pulled.verify(layer);
         }
-        assertThat(pulled.files()).hasSize(2 + manifest.layers().size());
+        assertThat(pulled.path(only.digest()).getParent().toFile().list())
+                .hasSize(2 + manifest.layers().size());
     }
 
     @Test

@@ -140,8 +140,9 @@ final class PushableContentTest {
             Retar tar = new Retar()
                     .put("oci-layout", "{\"imageLayoutVersion\":\"1.0.0\"}")
                     .put("index.json", new Index(List.of(lying)).bytes());
-            for (Path blob : sample.image().blobs().files()) {
-                tar.put("blobs/sha256/" + blob.getFileName(), Files.readAllBytes(blob));
+            Path blobs = sample.image().blobs().path(layer.digest()).getParent();
+            for (String blob : blobs.toFile().list()) {
+                tar.put("blobs/sha256/" + blob, Files.readAllBytes(blobs.resolve(blob)));
             }
             Path file = tar.write(directory.resolve("image.tar"));
 

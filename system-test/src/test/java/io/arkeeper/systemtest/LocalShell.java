@@ -66,7 +66,10 @@ public record LocalShell(Path directory, Path member) implements AutoCloseable {
         Tool.Result result = shell(script).within(Duration.ofHours(1)).run(); // the test's own timeout interrupts it
         System.out.printf("$ %s%n%s", script, result.output());
         if (result.exitCode() != exitCode) {
-            throw new AssertionError("%s%nended with %d:%n%s".formatted(script, result.exitCode(), result.output()));
+            String errors =
+                    shell("grep -asm 20 ' ERROR ' arkeeper/*/logs/*.log").run().output(); // close deletes the logs
+            throw new AssertionError(
+                    "%s%nended with %d:%n%s%s".formatted(script, result.exitCode(), result.output(), errors));
         }
         return result.output();
     }

@@ -28,6 +28,8 @@ public final class SlowFsync {
                 if (delay) {
                     if (fscanf(delay, "%u", &millis) == 1) usleep(millis * 1000);
                     fclose(delay);
+                } else if (USUAL_MILLIS) {
+                    usleep(USUAL_MILLIS * 1000);
                 }
                 snprintf(path, sizeof path, "%s/%s.hangs", DELAYS, getenv("ARKEEPER_POD_NAME"));
                 while (access(path, F_OK) == 0) usleep(10000);
@@ -48,6 +50,11 @@ public final class SlowFsync {
 
     /** @throws IOException also if this machine has no C compiler */
     public static SlowFsync compiledIn(Path directory) throws IOException {
+        return compiledIn(directory, Duration.ZERO);
+    }
+
+    /** @param usual the delay of a member that has been given no other */
+    public static SlowFsync compiledIn(Path directory, Duration usual) throws IOException {
         Path delays = Files.createDirectories(directory.resolve("fsync-delays"));
         Path library = directory.resolve("slow-fsync.so");
         Process compiler = new ProcessBuilder(
@@ -55,6 +62,7 @@ public final class SlowFsync {
                         "-shared",
                         "-fPIC",
                         "-DDELAYS=\"%s\"".formatted(delays),
+                        "-DUSUAL_MILLIS=" + usual.toMillis(),
                         "-o",
                         library.toString(),
                         "-x",

@@ -271,6 +271,11 @@ public final class TestEnsemble implements AutoCloseable {
         return log(pod).contains("OutOfMemoryError");
     }
 
+    /** Whether one of a pod's processes has ended for that reason. Its restart would hide it. */
+    public boolean hasFailedToApply(String pod) {
+        return log(pod).contains("ZooKeeper failed; please report it");
+    }
+
     /** Whether one of a pod's processes has logged that its digest is not the leader's. */
     public boolean hasHadDifferingData(String pod) {
         return log(pod).contains("the data differ from the leader's");

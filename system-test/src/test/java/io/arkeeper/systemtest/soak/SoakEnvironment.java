@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest.soak;
 
+import io.arkeeper.cli.local.release.ReleaseReader;
 import io.arkeeper.systemtest.SlowFsync;
 import io.arkeeper.systemtest.SmallVolumes;
 import io.arkeeper.systemtest.TestEnsemble;
@@ -10,6 +11,7 @@ import io.arkeeper.systemtest.soak.Fault.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -32,6 +34,9 @@ record SoakEnvironment(
         implements AutoCloseable {
 
     private static final String VOLUME = "128m";
+
+    /** The volumes lie in memory, where a transaction would be committed before the next one arrives. */
+    private static final Duration FSYNC = Duration.ofMillis(5);
 
     /** Prints the faults that are not possible, so that they are not taken for tested. */
     static SoakEnvironment found(Path work) {
@@ -74,15 +79,20 @@ record SoakEnvironment(
 
     private static Optional<SlowFsync> fsync(Path work, Map<Need, String> missing) {
         try {
-            return Optional.of(SlowFsync.compiledIn(work));
+            return Optional.of(SlowFsync.compiledIn(work, FSYNC));
         } catch (IOException e) {
             missing.put(Need.COMPILER, e.getMessage());
             return Optional.empty();
         }
     }
 
+    /** With a backup, for which the leader adds transactions of its own. */
     TestEnsemble start(Path root, int servers) {
-        String values = fsync.map(SlowFsync::values).orElse("{}");
+        String values = "backup: {target: 'file://%s', existingClaim: %s}\n%s"
+                .formatted(
+                        root.resolve("backup"),
+                        ReleaseReader.THIS_MACHINE,
+                        fsync.map(SlowFsync::values).orElse(""));
         return TestEnsemble.started(root, servers, Schedule.MOST, network, volumes, values);
     }
 

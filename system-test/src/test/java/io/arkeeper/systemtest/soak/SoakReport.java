@@ -25,7 +25,8 @@ record SoakReport(Duration took, long firstSeed, Map<Fault, String> impossible, 
                 """
                 %d clients write, read, watch and take locks with sessions of 4 to 40 s, while members, links and disks fail. The
                 test looks for lost writes, histories that are not linearizable, wrong sequence numbers or watch events, ephemeral
-                nodes that outlive their session, locks with two holders, and members whose data differ.
+                nodes that outlive their session, locks with two holders, and members whose data differ or that fail to apply a
+                transaction. The backup is on, and each `fsync` takes at least 5 ms.
                 In %d minutes with %,d faults of %d kinds, it checked %,d operations, %,d events and %,d locks, and found %d violations.
                 Writes paused for at most %.1f s.
                 """,

@@ -80,6 +80,9 @@ final class SoakRound {
             if (ensemble.hasRunOutOfMemory(pod)) {
                 violations.add(pod + " has run out of memory");
             }
+            if (ensemble.hasFailedToApply(pod)) {
+                violations.add(pod + " has failed to apply a transaction");
+            }
             if (ensemble.hasHadDifferingData(pod)) {
                 violations.add(pod + " has had other data than the leader");
             }

@@ -193,7 +193,7 @@ public final class TestPods implements AutoCloseable {
     }
 
     public int port(String name) {
-        return ensemble.port(name);
+        return release.template().ports().get(name);
     }
 
     public Path data(String pod) {

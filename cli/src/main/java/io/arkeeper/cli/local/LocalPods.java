@@ -113,11 +113,6 @@ public final class LocalPods implements AutoCloseable {
         return network.address(release.id(pod));
     }
 
-    /** The number of a port of the container. */
-    public int port(String name) {
-        return release.template().ports().get(name);
-    }
-
     /** The directory in which the pod keeps its data. */
     public Path data(String pod) {
         return kubelet.data(pod);

@@ -33,10 +33,11 @@ final class LocalPodsIT {
     @TempDir
     private Path temporary;
 
+    private RenderedRelease release;
     private LocalPods ensemble;
 
     private LocalPods start(String... assignments) throws IOException {
-        RenderedRelease release = ReleaseReader.read(
+        release = ReleaseReader.read(
                 "myzk",
                 "default",
                 new ChartRenderer(FakeInstallation.chart(), Optional.empty())
@@ -78,7 +79,7 @@ final class LocalPodsIT {
         assertThat(ensemble.statuses())
                 .extracting(PodStatus::reason)
                 .containsExactly("follower of 3", "follower of 3", "leader of 3");
-        assertThat(ensemble.port("client")).isEqualTo(12181);
+        assertThat(release.template().ports()).containsEntry("client", 12181);
         assertThat(ensemble.directory().log(FIRST)).content().contains(FIRST + " starts with [serve, heap=2G]");
     }
 

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /**
  * How far a database on disk can be restored, and what of it is lost.
  *
- * <p>Reads the files as ZooKeeper does: the newest readable snapshot, then every later transaction in order. But
- * ZooKeeper silently continues after a gap; here the restorable part ends before it.
+ * <p>Reads the files as ZooKeeper does: the newest readable snapshot, then every later transaction in order. The restorable
+ * part ends before a gap. ZooKeeper refuses one between two replayed transactions of an epoch, and silently passes any other.
  *
  * @param snapshots by zxid
  * @param logs by zxid
@@ -68,6 +68,7 @@ public record DatabaseState(
         private final List<Finding> findings = new ArrayList<>();
         private long base = -1;
         private long reach = -1;
+        private long read = -1; // the highest zxid so far, also behind a gap
         private Optional<Instant> lastAt = Optional.empty();
         private boolean broken;
         private boolean starts = true;
@@ -126,6 +127,8 @@ public record DatabaseState(
         }
 
         private void follow(LogContent log, ZxidRun run) {
+            starts &= read <= base || run.first() <= read + 1 || Zxid.epoch(run.first()) > Zxid.epoch(read);
+            read = Math.max(read, run.last());
             if (broken || run.last() <= reach) {
                 return;
             }

@@ -84,10 +84,10 @@ final class DatabaseStateTest {
     }
 
     @Test
-    void aGapEndsTheGoodPartAlthoughZooKeeperStartsWithIt() {
+    void aGapWithinAnEpochEndsTheGoodPartAndStopsTheStart() {
         DatabaseState state = state(List.of(snapshot(0)), List.of(log(E1 + 1, E1 + 9), log(E1 + 11, E1 + 20)));
 
-        expect(state, E1 + 9, E1 + 20, 10, true);
+        expect(state, E1 + 9, E1 + 20, 10, false);
         assertThat(state.findings())
                 .containsExactly(new Finding(
                         "log.10000000b",
@@ -203,7 +203,7 @@ final class DatabaseStateTest {
             DatabaseState state = state(List.of(snapshot(0)), List.of(log));
 
             long good = missing == E1 + 1 ? 0 : missing - 1;
-            expect(state, good, E1 + 20, E1 + 20 - missing, true);
+            expect(state, good, E1 + 20, E1 + 20 - missing, missing == E1 + 1);
             assertThat(state.isSound()).as(Zxid.text(missing)).isFalse();
         }
     }

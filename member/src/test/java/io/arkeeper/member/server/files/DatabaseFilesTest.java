@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Databases that ZooKeeper has written, whole and damaged; each result is compared with what ZooKeeper itself restores.
@@ -160,6 +162,26 @@ final class DatabaseFilesTest {
             }
             Files.write(log(start), whole);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0x10000000d 0x10000000e, true",
+        "0x10000000e, false",
+        "0x10000000d 0x10000000f, false",
+        "0x200000002 0x200000003, true",
+        "0x200000002 0x200000004, false",
+        "0x200000001 0x200000002 0x200000001 0x200000003, true",
+        "0x200000001 0x200000002 0x200000001 0x200000004, false"
+    })
+    void gapsAndRepeatedZxidsAreJudgedAsZooKeeperActs(String zxids, boolean starts) throws IOException {
+        SampleDatabase.writeLog(
+                root, Stream.of(zxids.split(" ")).mapToLong(Long::decode).toArray());
+
+        DatabaseState state = files.read();
+
+        agreesWithZooKeeper(state, zxids);
+        assertThat(state.starts()).isEqualTo(starts);
     }
 
     /**

@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +11,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.CustomFileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
@@ -63,6 +61,17 @@ public final class SampleDatabase {
         new FileSnap(files.snapshots().toFile()).serialize(tree, Map.of(), file.toFile(), false);
     }
 
+    /** A further log with these transactions. */
+    static void writeLog(Path root, long... zxids) throws IOException {
+        FileTxnSnapLog log = new FileTxnSnapLog(
+                root.resolve("log").toFile(), root.resolve("data").toFile());
+        for (long zxid : zxids) {
+            append(log, new DataTree(), zxid);
+        }
+        log.commit();
+        log.close();
+    }
+
     private static void append(FileTxnSnapLog log, DataTree tree, long zxid) throws IOException {
         TxnHeader header = new TxnHeader(7, Math.toIntExact(zxid & 0xffff), zxid, 1_000 + zxid, OpCode.create);
         CreateTxn txn =
@@ -77,8 +86,7 @@ public final class SampleDatabase {
         FileTxnSnapLog log = new CustomFileTxnSnapLog(
                 root.resolve("log").toFile(), root.resolve("data").toFile(), CheckedSnapshots::new);
         try {
-            List<Long> loaded = new ArrayList<>();
-            return log.restore(new DataTree(), new HashMap<>(), (header, txn, digest) -> loaded.add(header.getZxid()));
+            return new ZKDatabase(log).loadDataBase();
         } finally {
             log.close();
         }

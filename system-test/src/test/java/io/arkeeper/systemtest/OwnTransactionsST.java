@@ -53,9 +53,9 @@ final class OwnTransactionsST {
         assertAllHaveTheWrite();
     }
 
-    /** The numbers of ZooKeeper's C client overflow into the range that names the destination of a move. */
+    /** A client's numbers can overflow into the range that names the destination of a move. */
     @Test
-    void aWriteWithTheNumberOfItsSessionsMove_isApplied() throws Exception {
+    void aWriteAtTheLeaderWithTheNumberOfItsSessionsMove_isApplied() throws Exception {
         String leader = ensemble.leader();
         int xid = Integer.MIN_VALUE + ensemble.names().indexOf(leader) + 1;
         try (SessionSocket former = new SessionSocket(ensemble.clientsOf(ensemble.anyFollower()))) {

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short fixed set of what {@code make soak} runs for long: each kind of fault, alone or with another one. */
@@ -52,7 +53,7 @@ final class SoakST {
             pair(Fault.STALL_TO_LEADER, Fault.STALL_TO_CLIENTS, 2_500),
             pair(Fault.CUT_LINK, Fault.LOSE_PACKETS, 800));
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // only the logs of the members explain a violation
     private Path root;
 
     private static Step step(Fault fault, Optional<Fault> second, int millis, boolean heals) {

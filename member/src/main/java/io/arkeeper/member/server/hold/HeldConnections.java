@@ -197,15 +197,12 @@ public final class HeldConnections {
 
     /**
      * Each server calls this when it has told its threads to end, whether or not its term has served. ZooKeeper applies the
-     * log to the tree next, and two threads could apply a transaction, and fire its watches, twice.
+     * log to the tree next, and a transaction that the former thread applied after that would undo later ones, and fire watches twice.
      */
     public void awaitEndOf(ZooKeeperServer former) {
-        if (!closeOverdue()) {
-            return;
-        }
         if (!endsWithin(QuorumAccess.commitProcessor(former), HoldLimit.MAX_HOLD)) {
             closeIf(_ -> true, Outcome.TIMED_OUT);
-        } else if (endsWithin(QuorumAccess.forwarder(former), MAX_WAIT_FOR_FORWARDER)) {
+        } else if (closeOverdue() && endsWithin(QuorumAccess.forwarder(former), MAX_WAIT_FOR_FORWARDER)) {
             ended(former);
         }
     }

@@ -25,12 +25,12 @@ public final class LogStart {
         }
     }
 
-    static long read(Path snapshots) throws IOException {
+    public static long read(Path snapshots) {
         try {
             return Long.parseLong(Files.readString(snapshots.resolve(FILE)).strip());
         } catch (NoSuchFileException e) {
             return 0;
-        } catch (NumberFormatException e) {
+        } catch (IOException | NumberFormatException e) {
             return Long.MAX_VALUE; // then no part of the log is known to be complete
         }
     }

@@ -7,6 +7,7 @@ import io.arkeeper.core.application.Applications;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.activity.Event;
 import io.arkeeper.member.server.files.DatabaseFiles;
+import io.arkeeper.member.server.files.LogStart;
 import io.arkeeper.member.server.files.NotApplied;
 import io.arkeeper.member.server.hold.AppliedRequest;
 import io.arkeeper.member.server.limits.BytesByZxid;
@@ -153,11 +154,12 @@ public final class MemberDatabase extends ZKDatabase {
 
     /**
      * The leader queues these transactions for a learner all at once, and sends a snapshot if there are none. ZooKeeper's own
-     * limit ignores the heap, and does not count the first file of the log.
+     * limit ignores the heap, and does not count the first file of the log. It would also send the log from before its {@link LogStart}.
      */
     @Override
     public Iterator<Proposal> getProposalsFromTxnLog(long learnersZxid, long sizeLimit) {
-        if (!(super.getProposalsFromTxnLog(learnersZxid, sizeLimit) instanceof TxnLogProposalIterator log)) {
+        if (learnersZxid <= LogStart.read(snapLog.getSnapDir().toPath())
+                || !(super.getProposalsFromTxnLog(learnersZxid, sizeLimit) instanceof TxnLogProposalIterator log)) {
             return Collections.emptyIterator();
         }
         List<Proposal> proposals = new ArrayList<>();
@@ -212,24 +214,24 @@ public final class MemberDatabase extends ZKDatabase {
     }
 
     /**
-     * Ends the sync if a snapshot is later than the cut. ZooKeeper would load that snapshot again, with the proposals that
+     * Ends the sync if a snapshot begins or ends after the cut. ZooKeeper would load that snapshot again, with the proposals that
      * the leader has dropped.
      */
     @Override
     public boolean truncateLog(long zxid) throws IOException {
-        needsCopy = !new DatabaseFiles(
-                        snapLog.getSnapDir().toPath(), snapLog.getDataLogDir().toPath())
-                .snapshotsAfter(zxid)
-                .isEmpty();
-        if (needsCopy) {
-            if (snapLog.getLastLoggedZxid() > zxid && !snapLog.truncateLog(zxid)) { // or a start would replay them
-                return false;
+        DatabaseFiles files = new DatabaseFiles(
+                snapLog.getSnapDir().toPath(), snapLog.getDataLogDir().toPath());
+        if (files.snapshotsAfter(zxid).isEmpty()) {
+            boolean isCut = super.truncateLog(zxid);
+            if (!isCut || tree().getDigestFromLoadedSnapshot() == null) { // it is kept until the log reaches its zxid
+                return isCut;
             }
-            throw new IOException(
-                    "a snapshot holds proposals after %s, which the leader has dropped; asks for a full copy"
-                            .formatted(Zxid.text(zxid)));
+        } else if (snapLog.getLastLoggedZxid() > zxid && !snapLog.truncateLog(zxid)) { // or a start would replay them
+            return false;
         }
-        return super.truncateLog(zxid);
+        needsCopy = true;
+        throw new IOException("a snapshot holds proposals after %s, which the leader has dropped; asks for a full copy"
+                .formatted(Zxid.text(zxid)));
     }
 
     /** Whether only a leader's snapshot can bring it in line. */

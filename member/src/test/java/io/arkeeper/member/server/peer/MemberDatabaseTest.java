@@ -3,9 +3,11 @@ package io.arkeeper.member.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.arkeeper.member.server.files.LogStart;
 import io.arkeeper.member.testing.NoForeignEnsembles;
 import io.arkeeper.member.testing.TestPeers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -59,6 +61,15 @@ final class MemberDatabaseTest {
                 .toIterable()
                 .extracting(Proposal::getZxid)
                 .containsExactly(oldest - 2, oldest - 1, oldest);
+
+        LogStart.write(data.resolve("version-2"), oldest - 2);
+        assertThat(database.getProposalsFromTxnLog(oldest - 3, 0))
+                .as("before its own copy")
+                .isExhausted();
+        assertThat(database.getProposalsFromTxnLog(oldest - 2, 0))
+                .as("at its own copy")
+                .isExhausted();
+        assertThat(database.getProposalsFromTxnLog(oldest - 1, 0)).hasNext();
         database.close();
     }
 
@@ -101,6 +112,30 @@ final class MemberDatabaseTest {
         assertThat(peer.getLastLoggedZxid()).isZero();
         database.clear();
         assertThat(database.needsCopy()).isFalse();
+    }
+
+    @Test
+    void aLearnerWhoseSnapshotOnlyEndsAfterTheCutAsksForAFullCopy(@TempDir Path data) throws Exception {
+        PeerParts parts = new GuardedPeer(TestPeers.options(new NoForeignEnsembles())).parts();
+        FileTxnSnapLog files = new FileTxnSnapLog(data.toFile(), data.toFile());
+        MemberDatabase database = new MemberDatabase(files, parts);
+        for (long logged = 1; logged <= 4; logged++) {
+            TxnHeader header = new TxnHeader(1, 1, logged, 0, OpCode.error);
+            files.append(new Request(header, new ErrorTxn(-1), null));
+            if (logged <= 3) {
+                database.processTxn(header, new ErrorTxn(-1), null);
+            }
+        }
+        files.commit();
+        Path snapshot = files.save(database.getDataTree(), database.getSessionWithTimeOuts(), false)
+                .toPath();
+        Files.move(snapshot, snapshot.resolveSibling("snapshot.1")); // as if it had begun there
+
+        assertThat(database.truncateLog(3)).isTrue();
+        assertThat(database.needsCopy()).isFalse();
+
+        assertThatThrownBy(() -> database.truncateLog(2)).hasMessageContaining("full copy");
+        assertThat(database.needsCopy()).isTrue();
     }
 
     private void commit(MemberDatabase database, int times, byte[] data) {

@@ -80,10 +80,6 @@ public enum FindingCode implements Labelled {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    public Severity severity() {
-        return severity;
-    }
-
     /** Whether it only tells what clients do or did, and the ensemble is as it should be. */
     public boolean isNote() {
         return this == LIMIT_WAS_REACHED

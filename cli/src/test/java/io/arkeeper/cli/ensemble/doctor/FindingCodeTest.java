@@ -16,7 +16,8 @@ final class FindingCodeTest {
 
         assertThat(listed)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(FindingCode.values())
-                        .map(code -> code.label() + " " + code.severity().label())
+                        .map(code -> code.label() + " "
+                                + code.found("", "").severity().label())
                         .toList());
     }
 }

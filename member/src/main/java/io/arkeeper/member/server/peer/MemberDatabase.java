@@ -223,7 +223,7 @@ public final class MemberDatabase extends ZKDatabase {
                 snapLog.getSnapDir().toPath(), snapLog.getDataLogDir().toPath());
         if (files.snapshotsAfter(zxid).isEmpty()) {
             boolean isCut = super.truncateLog(zxid);
-            if (!isCut || tree().getDigestFromLoadedSnapshot() == null) { // it is kept until the log reaches its zxid
+            if (!isCut || !needsCopy) { // the cut has loaded the database again
                 return isCut;
             }
         } else if (snapLog.getLastLoggedZxid() > zxid && !snapLog.truncateLog(zxid)) { // or a start would replay them
@@ -264,6 +264,7 @@ public final class MemberDatabase extends ZKDatabase {
     public long loadDataBase() throws IOException {
         try {
             long zxid = super.loadDataBase();
+            needsCopy = tree().getDigestFromLoadedSnapshot() != null; // the snapshot ends after the log
             tree().caughtUp();
             volume().loaded(() -> tree().storedBytes());
             return zxid;

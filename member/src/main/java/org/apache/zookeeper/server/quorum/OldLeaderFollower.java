@@ -61,6 +61,12 @@ final class OldLeaderFollower extends Follower {
             public ZooKeeperServerListener getZooKeeperServerListener() {
                 return hooks.listener(super.getZooKeeperServerListener());
             }
+
+            @Override
+            protected void shutdownComponents() {
+                super.shutdownComponents();
+                hooks.stopped();
+            }
         };
     }
 

@@ -136,6 +136,10 @@ final class MemberDatabaseTest {
 
         assertThatThrownBy(() -> database.truncateLog(2)).hasMessageContaining("full copy");
         assertThat(database.needsCopy()).isTrue();
+
+        MemberDatabase restarted = new MemberDatabase(files, parts);
+        restarted.loadDataBase();
+        assertThat(restarted.needsCopy()).isTrue();
     }
 
     private void commit(MemberDatabase database, int times, byte[] data) {

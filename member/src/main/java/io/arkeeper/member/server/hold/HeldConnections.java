@@ -210,7 +210,7 @@ public final class HeldConnections {
     /** ZooKeeper's shutdown tells a thread to end, and does not wait for it. */
     private static boolean endsWithin(Optional<? extends Thread> thread, Duration time) {
         try {
-            return thread.isEmpty() || thread.get().join(time);
+            return thread.isEmpty() || !thread.get().isAlive() || thread.get().join(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -58,6 +58,7 @@ final class UnreadAnswersIT {
         MountedSecret secret = new MountedSecret(root.resolve("secret"))
                 .put(authority.issue("*.zk-headless.test.svc.cluster.local", "localhost"), authority);
         Map<String, String> tls = Map.of(
+                "_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4", // only that compiler uses the CPU's AES instructions
                 "ARKEEPER_TLS", secret.directory().toString(),
                 "ARKEEPER_TLS_ENABLED", "true",
                 "ARKEEPER_TLS_PLAINTEXT_CLIENTS", "true");

@@ -61,7 +61,7 @@ public final class MemberDatabase extends ZKDatabase {
     private BytesByZxid recent = new BytesByZxid(); // of committedLog, and guarded by its lock
     private volatile long appended;
     private volatile long flushed;
-    private volatile boolean needsCopy;
+    private volatile long needsCopyBelow; // a zxid
 
     public MemberDatabase(FileTxnSnapLog files, PeerParts parts) {
         super(files);
@@ -223,20 +223,20 @@ public final class MemberDatabase extends ZKDatabase {
                 snapLog.getSnapDir().toPath(), snapLog.getDataLogDir().toPath());
         if (files.snapshotsAfter(zxid).isEmpty()) {
             boolean isCut = super.truncateLog(zxid);
-            if (!isCut || !needsCopy) { // the cut has loaded the database again
+            if (!isCut || !needsCopy()) { // the cut has loaded the database again
                 return isCut;
             }
         } else if (snapLog.getLastLoggedZxid() > zxid && !snapLog.truncateLog(zxid)) { // or a start would replay them
             return false;
         }
-        needsCopy = true;
+        needsCopyBelow = getDataTreeLastProcessedZxid() + 1;
         throw new IOException("a snapshot holds proposals after %s, which the leader has dropped; asks for a full copy"
                 .formatted(Zxid.text(zxid)));
     }
 
-    /** Whether only a leader's snapshot can bring it in line. */
+    /** Whether only a leader's snapshot can bring it in line. That ends if it leads: a copy would not cut what it logs then. */
     public boolean needsCopy() {
-        return needsCopy;
+        return getDataTreeLastProcessedZxid() < needsCopyBelow;
     }
 
     @Override
@@ -254,7 +254,7 @@ public final class MemberDatabase extends ZKDatabase {
     /** Called before a snapshot of the leader is read, and before the log is cut. */
     @Override
     public void clear() {
-        needsCopy = false;
+        needsCopyBelow = 0;
         parts.held().dataReplaced();
         super.clear();
     }
@@ -264,7 +264,8 @@ public final class MemberDatabase extends ZKDatabase {
     public long loadDataBase() throws IOException {
         try {
             long zxid = super.loadDataBase();
-            needsCopy = tree().getDigestFromLoadedSnapshot() != null; // the snapshot ends after the log
+            var endOfSnapshot = tree().getDigestFromLoadedSnapshot();
+            needsCopyBelow = endOfSnapshot == null ? 0 : endOfSnapshot.getZxid();
             tree().caughtUp();
             volume().loaded(() -> tree().storedBytes());
             return zxid;

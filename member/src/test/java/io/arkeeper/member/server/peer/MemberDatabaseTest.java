@@ -140,6 +140,14 @@ final class MemberDatabaseTest {
         MemberDatabase restarted = new MemberDatabase(files, parts);
         restarted.loadDataBase();
         assertThat(restarted.needsCopy()).isTrue();
+
+        TxnHeader asLeader = new TxnHeader(1, 1, 0x100000001L, 0, OpCode.error);
+        files.append(new Request(asLeader, new ErrorTxn(-1), null));
+        files.commit();
+        database.processTxn(asLeader, new ErrorTxn(-1), null);
+        assertThat(database.needsCopy()).as("after it has led").isFalse();
+        restarted.loadDataBase();
+        assertThat(restarted.needsCopy()).as("after it has led and restarted").isFalse();
     }
 
     private void commit(MemberDatabase database, int times, byte[] data) {

@@ -2,10 +2,14 @@ package io.arkeeper.systemtest.kube;
 
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.testing.Checkout;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,13 +25,14 @@ final class EarlierVersionsIT {
     private static final String RELEASE = "mixed";
     private static final String TEXT = "two words, 'quotes' and \\ $HOME #1 密码\nsecond line " + "x".repeat(100_000);
 
+    private final Cluster cluster = Cluster.require();
+    private final Path chart = Path.of(Cluster.variable("ARKEEPER_TEST_EARLIER_CHART")
+            .orElseThrow(() -> Cluster.skip("ARKEEPER_TEST_EARLIER_CHART is not set")));
+    private final String earlier = chart.resolve("../../arkeeper").normalize().toString();
+    private final String current = Arkeeper.folder().resolve("arkeeper").toString();
+
     @Test
     void eachCommandWorksWithTheOtherMembers() {
-        Cluster cluster = Cluster.require();
-        Path chart = Path.of(Cluster.variable("ARKEEPER_TEST_EARLIER_CHART")
-                .orElseThrow(() -> Cluster.skip("ARKEEPER_TEST_EARLIER_CHART is not set")));
-        String earlier = chart.resolve("../../arkeeper").normalize().toString();
-        String current = Arkeeper.folder().resolve("arkeeper").toString();
         try (Namespace namespace = cluster.namespace("mixed")) {
             namespace.installChart(chart.toString(), RELEASE, SMALL, "antiAffinity: soft", "tls: {enabled: true}");
             assertInspects(current, namespace);
@@ -50,6 +55,76 @@ final class EarlierVersionsIT {
             assertThat(refused.exitCode()).isNotZero();
             assertThat(refused.output()).contains("use arkeeper 0.4.0 or newer");
         }
+    }
+
+    /** The steps of docs/upgrade.md, during which no earlier member may win an election. */
+    @Test
+    void anEnsembleWithABackupUpgradesItsLeaderLast() {
+        try (Namespace namespace = cluster.namespace("leader-last")) {
+            installWithBackup(namespace);
+            try (Writer writer = Writer.start(namespace, RELEASE, "")) {
+                succeed(current, namespace, "backup", "now");
+                succeed(current, namespace, "backup", "verify");
+                Map<String, String> before = namespace.pods(RELEASE);
+                String leader = before.keySet().stream()
+                        .filter(namespace::leads)
+                        .findFirst()
+                        .orElseThrow();
+
+                upgradeWithStrategy(namespace, "OnDelete");
+                for (String pod : before.keySet()) {
+                    if (!pod.equals(leader)) {
+                        replace(namespace, pod);
+                        assertThat(namespace.leads(leader)).isTrue();
+                    }
+                }
+                assertThat(namespace.pods(RELEASE)).containsEntry(leader, before.get(leader));
+                replace(namespace, leader);
+
+                Map<String, String> upgraded = namespace.pods(RELEASE);
+                upgradeWithStrategy(namespace, "RollingUpdate");
+                namespace.kubectl("rollout", "status", "statefulset/" + RELEASE + "-zookeeper", "--timeout=5m");
+                assertThat(namespace.pods(RELEASE)).isEqualTo(upgraded);
+                writer.assertNothingLost("an upgrade with the leader last");
+            }
+            assertThat(succeed(current, namespace, "backup", "verify")).contains("is verified");
+        }
+    }
+
+    /** All members run on one node, so that any storage class has a claim that they can share. */
+    private void installWithBackup(Namespace namespace) {
+        cluster.apply(namespace.name(), """
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: backup}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                """);
+        namespace.installChart(
+                chart.toString(),
+                RELEASE,
+                SMALL,
+                "antiAffinity: soft",
+                "nodeSelector: {kubernetes.io/hostname: %s}"
+                        .formatted(namespace.field("nodes", ".items[-1].metadata.name")),
+                "backup: {target: 'file:///backup', existingClaim: backup}");
+    }
+
+    private void upgradeWithStrategy(Namespace namespace, String type) {
+        List<String> words =
+                new ArrayList<>(List.of("upgrade", RELEASE, Checkout.chart().toString()));
+        words.addAll(List.of("-n", namespace.name(), "--reset-then-reuse-values"));
+        words.addAll(List.of("--set", "merge.statefulSet.spec.updateStrategy.type=" + type));
+        ImageName.ofTests().ifPresent(image -> words.addAll(image.asOptions()));
+        cluster.helm("", words.toArray(String[]::new));
+    }
+
+    private void replace(Namespace namespace, String pod) {
+        namespace.kubectl("delete", "pod", pod);
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(
+                        () -> assertThat(succeed(current, namespace, "status")).contains("3 of 3 voters serve"));
+        assertThat(namespace.field("pod/" + pod, ".spec.containers[0].image")).isEqualTo(namespace.image(RELEASE));
     }
 
     private static void assertInspects(String command, Namespace namespace) {

@@ -245,9 +245,7 @@ final class FaultsIT {
 
     /** The one of these pods that leads. */
     private static Optional<String> leads(Namespace namespace, Collection<String> pods) {
-        return pods.stream()
-                .filter(pod -> namespace.http(pod, 8080, "/metrics").contains("\nleader_uptime "))
-                .findFirst();
+        return pods.stream().filter(namespace::leads).findFirst();
     }
 
     /** The version of the membership, which changes when a voter is added or removed. */

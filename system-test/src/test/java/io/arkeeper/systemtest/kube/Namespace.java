@@ -116,6 +116,10 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
                 "get", "--raw", "/api/v1/namespaces/%s/pods/%s:%d/proxy%s".formatted(name, pod, port, path));
     }
 
+    boolean leads(String pod) {
+        return http(pod, 8080, "/metrics").contains("\nleader_uptime ");
+    }
+
     /** For a namespace with pods of an {@link OldChart}, whose grace period is half an hour. */
     void closeWithoutGrace() {
         kubectl("delete", "statefulsets", "--all", "--cascade=orphan");

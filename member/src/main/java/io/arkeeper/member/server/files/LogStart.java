@@ -9,8 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * The file {@code syncedAt} beside the snapshots: the zxid at which a leader last replaced or cut the data. Up to it, the log
- * lacks transactions and may hold proposals that were never committed, and nothing in the log shows that.
+ * The file {@code syncedAt} beside the snapshots: the zxid at which a leader last replaced or cut the data, or at which a start found
+ * a snapshot ahead of the log. Up to it, the log may lack transactions or hold dropped proposals, and nothing in the log shows that.
  */
 public final class LogStart {
 

@@ -17,7 +17,6 @@ import io.arkeeper.member.server.store.TxnSize;
 import io.arkeeper.member.server.store.VolumeKeeper;
 import io.arkeeper.member.server.watch.EventBatch;
 import io.arkeeper.member.server.watch.WatchLimit;
-import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,7 +25,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.Watcher;
@@ -126,8 +124,7 @@ public final class MemberDatabase extends ZKDatabase {
 
     /** ZooKeeper keeps its last 500 transactions however large they are, each with the bytes of its request. */
     private void keep(Request request) {
-        Lock lock = logLock.writeLock();
-        lock.lock();
+        logLock.writeLock().lock();
         try {
             if (committedLog.isEmpty()) {
                 recent = new BytesByZxid();
@@ -140,7 +137,7 @@ public final class MemberDatabase extends ZKDatabase {
                 minCommittedLog = committedLog.element().getZxid();
             }
         } finally {
-            lock.unlock();
+            logLock.writeLock().unlock();
         }
     }
 
@@ -185,7 +182,9 @@ public final class MemberDatabase extends ZKDatabase {
     @Override
     public boolean append(Request request) throws IOException {
         boolean beginsFile = request.getHdr() != null
-                && volume().beforeAppend(RECORD_BYTES + TxnSize.of(request.getTxn()), this::snapshot);
+                && volume().beforeAppend(
+                                RECORD_BYTES + TxnSize.of(request.getTxn()),
+                                () -> snapLog.save(getDataTree(), getSessionWithTimeOuts(), false));
         if (beginsFile) {
             snapLog.rollLog();
         }
@@ -197,10 +196,6 @@ public final class MemberDatabase extends ZKDatabase {
             appended = request.getHdr().getZxid();
         }
         return isTransaction;
-    }
-
-    private File snapshot() throws IOException {
-        return snapLog.save(getDataTree(), getSessionWithTimeOuts(), false);
     }
 
     VolumeKeeper volume() {
@@ -264,6 +259,10 @@ public final class MemberDatabase extends ZKDatabase {
     public long loadDataBase() throws IOException {
         try {
             long zxid = super.loadDataBase();
+            var snapshots = snapLog.getSnapDir().toPath();
+            if (committedLog.isEmpty() && Math.max(snapLog.getLastLoggedZxid(), LogStart.read(snapshots)) < zxid) {
+                LogStart.write(snapshots, zxid); // a follower applies before it logs, so a snapshot can be ahead
+            }
             var endOfSnapshot = tree().getDigestFromLoadedSnapshot();
             needsCopyBelow = endOfSnapshot == null ? 0 : endOfSnapshot.getZxid();
             tree().caughtUp();

@@ -74,6 +74,43 @@ final class MemberDatabaseTest {
     }
 
     @Test
+    void noLearnerGetsALogThatLacksWhatOnlyASnapshotHadAtAStart(@TempDir Path data) throws Exception {
+        PeerParts parts = new GuardedPeer(TestPeers.options(new NoForeignEnsembles())).parts();
+        FileTxnSnapLog files = new FileTxnSnapLog(data.toFile(), data.toFile());
+        MemberDatabase crashed = new MemberDatabase(files, parts);
+        apply(crashed, 1, 3, true);
+        files.save(crashed.getDataTree(), crashed.getSessionWithTimeOuts(), false);
+        new MemberDatabase(files, parts).loadDataBase();
+        assertThat(LogStart.read(data.resolve("version-2")))
+                .as("with a complete log")
+                .isZero();
+
+        apply(crashed, 4, 5, false);
+        files.save(crashed.getDataTree(), crashed.getSessionWithTimeOuts(), false);
+        files.rollLog();
+        MemberDatabase restarted = new MemberDatabase(files, parts);
+        restarted.loadDataBase();
+        apply(restarted, 0x100000001L, 0x100000002L, true);
+        MemberDatabase leader = new MemberDatabase(files, parts);
+        leader.loadDataBase();
+
+        assertThat(leader.getProposalsFromTxnLog(2, 0)).isExhausted();
+        assertThat(leader.getProposalsFromTxnLog(0x100000001L, 0)).hasNext();
+        files.close();
+    }
+
+    private static void apply(MemberDatabase database, long first, long last, boolean isLogged) throws IOException {
+        for (long next = first; next <= last; next++) {
+            TxnHeader header = new TxnHeader(1, 1, next, 0, OpCode.error);
+            if (isLogged) {
+                database.append(new Request(header, new ErrorTxn(-1), null));
+            }
+            database.processTxn(header, new ErrorTxn(-1), null);
+        }
+        database.commit();
+    }
+
+    @Test
     void aLearnerGetsAsMuchOfTheLogAsAThirdOfTheTree_evenBeforeASnapshotHasThatTree(@TempDir Path data)
             throws Exception {
         PeerParts parts = new GuardedPeer(TestPeers.options(new NoForeignEnsembles())).parts();

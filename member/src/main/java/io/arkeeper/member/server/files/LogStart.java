@@ -3,7 +3,6 @@ package io.arkeeper.member.server.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ public final class LogStart {
     private LogStart() {}
 
     public static void write(Path snapshots, long zxid) throws IOException {
-        try (OutputStream out = new org.apache.zookeeper.common.AtomicFileOutputStream(
+        try (var out = new org.apache.zookeeper.common.AtomicFileOutputStream(
                 snapshots.resolve(FILE).toFile())) {
             out.write(Long.toString(zxid).getBytes(UTF_8));
         }

@@ -37,7 +37,7 @@ public record LogTail(Path snapshots, Path logs) {
         if (archived.zxid() < LogStart.read(snapshots)) {
             return Optional.empty();
         }
-        Optional<Cursor> logged = afterRecord(archived);
+        Optional<Cursor> logged = afterRecord(archived.zxid());
         if (logged.isPresent()) {
             // members that went back in time can use a zxid again
             return logged.filter(cursor -> cursor.last().equals(archived));
@@ -47,18 +47,18 @@ public record LogTail(Path snapshots, Path logs) {
 
     /** Whether the log has a transaction with this zxid and this time, which no other ensemble has. */
     public boolean holds(Position transaction) throws IOException {
-        return afterRecord(transaction).map(Cursor::last).equals(Optional.of(transaction));
+        return afterRecord(transaction.zxid()).map(Cursor::last).equals(Optional.of(transaction));
     }
 
     /** After the record with this zxid, whatever its time. */
-    private Optional<Cursor> afterRecord(Position archived) throws IOException {
-        Cursor start = after(archived);
-        if (start.file() >= 0) {
-            try (FileChannel in = open(start.file(), HEADER_BYTES)) {
+    public Optional<Cursor> afterRecord(long zxid) throws IOException {
+        Long file = zxids(logs, "log").floor(zxid);
+        if (file != null) {
+            try (FileChannel in = open(file, HEADER_BYTES)) {
                 LogRecords records = new LogRecords(in);
                 for (long offset = HEADER_BYTES; records.next(); offset += records.size()) {
-                    if (records.position().zxid() == archived.zxid()) {
-                        return Optional.of(new Cursor(records.position(), start.file(), offset));
+                    if (records.position().zxid() == zxid) {
+                        return Optional.of(new Cursor(records.position(), file, offset));
                     }
                 }
             }

@@ -8,6 +8,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.activity.Event;
 import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.LogStart;
+import io.arkeeper.member.server.files.LogTail;
 import io.arkeeper.member.server.files.NotApplied;
 import io.arkeeper.member.server.hold.AppliedRequest;
 import io.arkeeper.member.server.limits.BytesByZxid;
@@ -259,9 +260,12 @@ public final class MemberDatabase extends ZKDatabase {
     public long loadDataBase() throws IOException {
         try {
             long zxid = super.loadDataBase();
-            var snapshots = snapLog.getSnapDir().toPath();
-            if (committedLog.isEmpty() && Math.max(snapLog.getLastLoggedZxid(), LogStart.read(snapshots)) < zxid) {
-                LogStart.write(snapshots, zxid); // a follower applies before it logs, so a snapshot can be ahead
+            LogTail log = new LogTail(
+                    snapLog.getSnapDir().toPath(), snapLog.getDataLogDir().toPath());
+            if (committedLog.isEmpty()
+                    && LogStart.read(log.snapshots()) < zxid
+                    && log.afterRecord(zxid).isEmpty()) {
+                LogStart.write(log.snapshots(), zxid); // a follower applies before it logs, so a snapshot can be ahead
             }
             var endOfSnapshot = tree().getDigestFromLoadedSnapshot();
             needsCopyBelow = endOfSnapshot == null ? 0 : endOfSnapshot.getZxid();

@@ -136,7 +136,9 @@ public final class GuardedTxnSnapLog extends CheckedReplay {
             }
             File saved = super.save(tree, sessions, sync);
             if (sync) { // a start would prefer these, which hold proposals that the leader has dropped
-                for (Path later : files().snapshotsAfter(tree.lastProcessedZxid)) {
+                var files =
+                        new DatabaseFiles(getSnapDir().toPath(), getDataLogDir().toPath());
+                for (Path later : files.snapshotsAfter(tree.lastProcessedZxid)) {
                     Files.delete(later);
                 }
             }
@@ -149,10 +151,6 @@ public final class GuardedTxnSnapLog extends CheckedReplay {
             failed.accept(e);
             throw e;
         }
-    }
-
-    private DatabaseFiles files() {
-        return new DatabaseFiles(getSnapDir().toPath(), getDataLogDir().toPath());
     }
 
     /** Closing flushes the buffer, which must not be written after a failed write. */

@@ -9,6 +9,7 @@ import io.arkeeper.member.testing.TestPeers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.Request;
@@ -96,6 +97,24 @@ final class MemberDatabaseTest {
 
         assertThat(leader.getProposalsFromTxnLog(2, 0)).isExhausted();
         assertThat(leader.getProposalsFromTxnLog(0x100000001L, 0)).hasNext();
+        files.close();
+    }
+
+    @Test
+    void aLogFileThatOnlyHasTheSnapshotsZxidAsItsNameIsNoCompleteLog(@TempDir Path data) throws Exception {
+        PeerParts parts = new GuardedPeer(TestPeers.options(new NoForeignEnsembles())).parts();
+        FileTxnSnapLog files = new FileTxnSnapLog(data.toFile(), data.toFile());
+        MemberDatabase crashed = new MemberDatabase(files, parts);
+        apply(crashed, 1, 2, true);
+        apply(crashed, 3, 3, false);
+        files.save(crashed.getDataTree(), crashed.getSessionWithTimeOuts(), false);
+        Path folder = data.resolve("version-2");
+        byte[] header = Arrays.copyOf(Files.readAllBytes(folder.resolve("log.1")), 16);
+        Files.write(folder.resolve("log.3"), Arrays.copyOf(header, 4096));
+
+        new MemberDatabase(files, parts).loadDataBase();
+
+        assertThat(LogStart.read(folder)).isEqualTo(3);
         files.close();
     }
 

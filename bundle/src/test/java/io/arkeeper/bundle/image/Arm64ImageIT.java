@@ -92,7 +92,9 @@ final class Arm64ImageIT {
                 root.resolve("etc/arkeeper/member.properties"),
                 "zooCfg.snapshot.compression.method=snappy\n",
                 StandardOpenOption.APPEND);
-        Files.setPosixFilePermissions(root.resolve("var/lib/zookeeper"), PosixFilePermissions.fromString("rwxrwxrwx"));
+        Path volume = root.resolve("var/lib/zookeeper");
+        Directories.delete(volume); // a pod's volume hides the image's folders, which were unpacked as root's
+        Files.setPosixFilePermissions(Files.createDirectory(volume), PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.setPosixFilePermissions(root.resolve("tmp"), PosixFilePermissions.fromString("rwxrwxrwx"));
         try (LayoutReader layout = LayoutReader.open(built.file())) {
             ImageManifest manifest = ImageManifest.read("manifest", layout.read(image.manifest()));

@@ -6,11 +6,9 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.NavigableSet;
-import java.util.Objects;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.persistence.Util;
 
@@ -28,8 +26,8 @@ public record LogTail(Path snapshots, Path logs) {
 
     /** After a transaction that this server has just applied; it need not be in the log yet. */
     public Cursor after(Position applied) throws IOException {
-        return new Cursor(
-                applied, Objects.requireNonNullElse(zxids(logs, "log").floor(applied.zxid()), -1L), HEADER_BYTES);
+        Long file = list(logs, "log").floorKey(applied.zxid());
+        return new Cursor(applied, file == null ? -1 : file, HEADER_BYTES);
     }
 
     /** After an archived transaction; empty unless it is part of this history and the log has all that followed. */
@@ -42,7 +40,9 @@ public record LogTail(Path snapshots, Path logs) {
             // members that went back in time can use a zxid again
             return logged.filter(cursor -> cursor.last().equals(archived));
         }
-        return zxids(snapshots, "snapshot").contains(archived.zxid()) ? Optional.of(after(archived)) : Optional.empty();
+        return list(snapshots, "snapshot").containsKey(archived.zxid())
+                ? Optional.of(after(archived))
+                : Optional.empty();
     }
 
     /** Whether the log has a transaction with this zxid and this time, which no other ensemble has. */
@@ -52,13 +52,13 @@ public record LogTail(Path snapshots, Path logs) {
 
     /** After the record with this zxid, whatever its time. */
     public Optional<Cursor> afterRecord(long zxid) throws IOException {
-        Long file = zxids(logs, "log").floor(zxid);
+        var file = list(logs, "log").floorEntry(zxid);
         if (file != null) {
-            try (FileChannel in = open(file, HEADER_BYTES)) {
+            try (FileChannel in = FileChannel.open(file.getValue()).position(HEADER_BYTES)) {
                 LogRecords records = new LogRecords(in);
                 for (long offset = HEADER_BYTES; records.next(); offset += records.size()) {
                     if (records.position().zxid() == zxid) {
-                        return Optional.of(new Cursor(records.position(), file, offset));
+                        return Optional.of(new Cursor(records.position(), file.getKey(), offset));
                     }
                 }
             }
@@ -73,16 +73,16 @@ public record LogTail(Path snapshots, Path logs) {
      * @return empty where the next transaction is not in the log any more
      */
     public Optional<Cursor> read(Cursor from, long committed, ByteSink out, int enough) throws IOException {
-        NavigableSet<Long> files = zxids(logs, "log"); // listed first: a log is complete once the next one exists
+        var files = list(logs, "log"); // listed first: a log is complete once the next one exists
         if (from.file() >= 0
-                && !files.contains(from.file())
-                && !files.contains(from.last().zxid() + 1)) {
+                && !files.containsKey(from.file())
+                && !files.containsKey(from.last().zxid() + 1)) {
             return Optional.empty();
         }
         Cursor at = from;
-        for (long file : files.tailSet(from.file(), true)) {
+        for (long file : files.tailMap(from.file()).keySet()) {
             long offset = file == from.file() ? from.offset() : HEADER_BYTES;
-            try (FileChannel in = open(file, offset)) {
+            try (FileChannel in = FileChannel.open(files.get(file)).position(offset)) {
                 for (LogRecords records = new LogRecords(in); records.next(); ) {
                     Position next = records.position();
                     offset += records.size();
@@ -103,21 +103,21 @@ public record LogTail(Path snapshots, Path logs) {
 
     /** The newest transaction that a purge may delete; -1 where it deletes nothing. */
     public long purgeable(int retainedSnapshots) throws IOException {
-        return zxids(snapshots, "snapshot").reversed().stream()
+        return list(snapshots, "snapshot").descendingKeySet().stream()
                 .limit(retainedSnapshots)
                 .min(Long::compare)
                 .orElse(-1L);
     }
 
-    private FileChannel open(long file, long offset) throws IOException {
-        return FileChannel.open(logs.resolve(Util.makeLogName(file))).position(offset);
-    }
-
-    private static NavigableSet<Long> zxids(Path directory, String prefix) throws IOException {
+    /** ZooKeeper also reads a name with a suffix, such as its toolkit's ".fixed". The name without one sorts first. */
+    private static NavigableMap<Long, Path> list(Path directory, String prefix) throws IOException {
+        NavigableMap<Long, Path> found = new TreeMap<>();
         try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> Util.getZxidFromName(file.getFileName().toString(), prefix))
-                    .filter(zxid -> zxid >= 0)
-                    .collect(Collectors.toCollection(TreeSet::new));
+            for (Path file : files.sorted().toList()) {
+                found.putIfAbsent(Util.getZxidFromName(file.getFileName().toString(), prefix), file);
+            }
         }
+        found.headMap(0L).clear(); // other files
+        return found;
     }
 }

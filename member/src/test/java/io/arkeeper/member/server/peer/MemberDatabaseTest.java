@@ -118,6 +118,22 @@ final class MemberDatabaseTest {
         files.close();
     }
 
+    @Test
+    void aLogWithASuffixIsReadAsZooKeeperReadsIt(@TempDir Path data) throws Exception {
+        PeerParts parts = new GuardedPeer(TestPeers.options(new NoForeignEnsembles())).parts();
+        FileTxnSnapLog files = new FileTxnSnapLog(data.toFile(), data.toFile());
+        MemberDatabase stopped = new MemberDatabase(files, parts);
+        apply(stopped, 1, 3, true);
+        files.save(stopped.getDataTree(), stopped.getSessionWithTimeOuts(), false);
+        Path folder = data.resolve("version-2");
+        Files.move(folder.resolve("log.1"), folder.resolve("log.1.fixed")); // the name that TxnLogToolkit gives
+
+        assertThat(new MemberDatabase(files, parts).loadDataBase()).isEqualTo(3);
+
+        assertThat(LogStart.read(folder)).isZero();
+        files.close();
+    }
+
     private static void apply(MemberDatabase database, long first, long last, boolean isLogged) throws IOException {
         for (long next = first; next <= last; next++) {
             TxnHeader header = new TxnHeader(1, 1, next, 0, OpCode.error);

@@ -33,10 +33,7 @@ public record Loader(Machine machine, Platform platform, BundleWriter.Space spac
      * @param address containerd's socket
      * @param folder where k3s or RKE2 import images from
      */
-    public record LoadOptions(Optional<LoadTarget> into, Optional<Path> address, Optional<Path> folder) {
-
-        public static final LoadOptions NONE = new LoadOptions(Optional.empty(), Optional.empty(), Optional.empty());
-    }
+    public record LoadOptions(Optional<LoadTarget> into, Optional<Path> address, Optional<Path> folder) {}
 
     /** Finds the runtime of this machine. If there are several, the user must say which one Kubernetes uses. */
     public LoadTarget detect() {

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LoaderTest {
+    private static final Loader.LoadOptions NO_OPTIONS =
+            new Loader.LoadOptions(Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final String NAME = "docker.io/arkeeper/zookeeper:3.10.0-0.4.0";
 
@@ -54,7 +56,7 @@ final class LoaderTest {
     void containerdTakesTheImageAlone() throws Exception {
         machine.containerd(sample.image().index().digest().toString());
 
-        Loaded loaded = loader.load(file, Loader.LoadOptions.NONE);
+        Loaded loaded = loader.load(file, NO_OPTIONS);
 
         assertThat(loaded.target()).isEqualTo(LoadTarget.CONTAINERD);
         assertThat(loaded.did())
@@ -90,7 +92,7 @@ final class LoaderTest {
         machine.containerd("sha256:other");
 
         assertFails(
-                () -> loader.load(file, Loader.LoadOptions.NONE),
+                () -> loader.load(file, NO_OPTIONS),
                 BundleFailure.Kind.NOT_VERIFIED,
                 "containerd accepted the image but has another one under %s than %s; remove that one and load again"
                         .formatted(NAME, sample.image().index().digest()));
@@ -102,7 +104,7 @@ final class LoaderTest {
         machine.answers.put("import", new Machine.Ended(1, "warming up\nctr: permission denied\n\n"));
 
         assertFails(
-                () -> loader.load(file, Loader.LoadOptions.NONE),
+                () -> loader.load(file, NO_OPTIONS),
                 BundleFailure.Kind.ENVIRONMENT,
                 "'ctr --namespace k8s.io images import -' failed with exit code 1 (ctr: permission denied); check that containerd runs and that this user may use it");
     }

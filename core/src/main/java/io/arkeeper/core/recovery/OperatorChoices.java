@@ -12,8 +12,6 @@ import java.util.Set;
  */
 public record OperatorChoices(Optional<String> from, boolean acceptLoss, Set<String> lost) {
 
-    public static final OperatorChoices NONE = new OperatorChoices(Optional.empty(), false, Set.of());
-
     public OperatorChoices {
         lost = Set.copyOf(lost);
     }

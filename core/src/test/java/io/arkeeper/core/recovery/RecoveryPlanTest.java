@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class RecoveryPlanTest {
+    private static final OperatorChoices NO_CHOICES = new OperatorChoices(Optional.empty(), false, Set.of());
 
     private static final long E1 = 0x100000000L;
     private static final DiskReport DOWN = new Silent("no answer");
@@ -113,7 +114,7 @@ final class RecoveryPlanTest {
                 .isEqualTo(refused);
         assertThat(RecoveryPlan.of(members, accepts, new Unapplied(failures, Optional.of(8L))))
                 .isEqualTo(refused);
-        assertThat(RecoveryPlan.of(members, OperatorChoices.NONE, new Unapplied(failures, Optional.of(7L))))
+        assertThat(RecoveryPlan.of(members, NO_CHOICES, new Unapplied(failures, Optional.of(7L))))
                 .isEqualTo(refused);
         assertThat(RecoveryPlan.of(members, accepts, new Unapplied(failures, Optional.of(7L))))
                 .isInstanceOfSatisfying(RecoveryPlan.Reform.class, reform -> assertThat(reform.losses())
@@ -126,13 +127,13 @@ final class RecoveryPlanTest {
     void theOneDiskThatIsLeftIsTaken() {
         DiskSummary left = disk(2, 3, 4, E1 + 7, E1 + 7, true);
 
-        assertThat(plan(members(EMPTY, EMPTY, new Holds(left, false)), OperatorChoices.NONE))
+        assertThat(plan(members(EMPTY, EMPTY, new Holds(left, false)), NO_CHOICES))
                 .isEqualTo(new Reform(left, List.of(), 4, List.of()));
     }
 
     @Test
     void noRecoveryWhileAMemberServes() {
-        assertThat(plan(members(new Holds(disk(0, 3, 1, E1, E1, true), true), EMPTY, EMPTY), OperatorChoices.NONE))
+        assertThat(plan(members(new Holds(disk(0, 3, 1, E1, E1, true), true), EMPTY, EMPTY), NO_CHOICES))
                 .isEqualTo(new Refuse(
                         Why.NOT_NEEDED,
                         "zk-0 serves as part of a quorum, so there is nothing to recover: members that are down or"
@@ -146,9 +147,8 @@ final class RecoveryPlanTest {
         SortedMap<String, DiskReport> members = members(EMPTY, EMPTY, new Holds(voters, false));
         members.put(ahead.pod(), new Holds(ahead, false));
 
-        assertThat(plan(members, OperatorChoices.NONE))
-                .isInstanceOfSatisfying(
-                        Refuse.class, refuse -> assertThat(refuse.kind()).isEqualTo(Why.CHOICE_MISSING));
+        assertThat(plan(members, NO_CHOICES)).isInstanceOfSatisfying(Refuse.class, refuse -> assertThat(refuse.kind())
+                .isEqualTo(Why.CHOICE_MISSING));
         assertThat(plan(members, accepting("zk-2"))).isInstanceOfSatisfying(Reform.class, reform -> {
             assertThat(reform.from()).isEqualTo(voters);
             assertThat(reform.setAside()).containsExactly(ahead);
@@ -165,9 +165,8 @@ final class RecoveryPlanTest {
         SortedMap<String, DiskReport> members = members(EMPTY, EMPTY, EMPTY);
         members.put("zk-observer-0", new Holds(observing(E1), false));
 
-        assertThat(plan(members, OperatorChoices.NONE))
-                .isInstanceOfSatisfying(
-                        Refuse.class, refuse -> assertThat(refuse.kind()).isEqualTo(Why.NOTHING_LEFT));
+        assertThat(plan(members, NO_CHOICES)).isInstanceOfSatisfying(Refuse.class, refuse -> assertThat(refuse.kind())
+                .isEqualTo(Why.NOTHING_LEFT));
     }
 
     private static DiskSummary observing(long zxid) {
@@ -187,7 +186,7 @@ final class RecoveryPlanTest {
 
     @Test
     void aMajorityOfDisksNeedsNoRecovery() {
-        assertThat(plan(members(data(0, E1), data(1, E1), EMPTY), OperatorChoices.NONE))
+        assertThat(plan(members(data(0, E1), data(1, E1), EMPTY), NO_CHOICES))
                 .isEqualTo(new Refuse(
                         Why.NOT_NEEDED,
                         "2 of 3 voters hold data, which is a majority: they elect a leader by themselves. Run"
@@ -198,7 +197,7 @@ final class RecoveryPlanTest {
     void aSilentMemberMayCompleteAQuorumUntilItIsDeclaredLost() {
         SortedMap<String, DiskReport> members = members(data(0, E1), DOWN, EMPTY);
 
-        assertThat(plan(members, OperatorChoices.NONE))
+        assertThat(plan(members, NO_CHOICES))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "zk-1 does not answer, and with the data that it may hold there could still be a quorum."
@@ -214,7 +213,7 @@ final class RecoveryPlanTest {
     void aSilentMemberCountsAlsoWhereNoRemainingVolumeKnowsIt() {
         SortedMap<String, DiskReport> five = members(data(0, E1 + 1), EMPTY, EMPTY, DOWN, DOWN);
 
-        assertThat(plan(five, OperatorChoices.NONE))
+        assertThat(plan(five, NO_CHOICES))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "zk-3, zk-4 do not answer, and with the data that they may hold there could still be a"
@@ -259,7 +258,7 @@ final class RecoveryPlanTest {
         SortedMap<String, DiskReport> members = members(new Holds(left, false), EMPTY, EMPTY, EMPTY, DOWN);
         String loss = "zk-4 does not answer: transactions that only it holds are lost when it joins again";
 
-        assertThat(plan(members, OperatorChoices.NONE))
+        assertThat(plan(members, NO_CHOICES))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING, loss + ". Bring back zk-4, or accept the loss with --accept-loss"));
         assertThat(plan(members, accepting("zk-0"))).isEqualTo(new Reform(left, List.of(), 1, List.of(loss)));
@@ -292,9 +291,7 @@ final class RecoveryPlanTest {
         DiskSummary older = disk(0, 5, 3, E1 + 9, E1 + 9, true);
         DiskSummary newer = disk(4, 5, 4, E1 + 2, E1 + 2, true);
 
-        assertThat(plan(
-                        members(new Holds(older, false), EMPTY, EMPTY, EMPTY, new Holds(newer, false)),
-                        OperatorChoices.NONE))
+        assertThat(plan(members(new Holds(older, false), EMPTY, EMPTY, EMPTY, new Holds(newer, false)), NO_CHOICES))
                 .isEqualTo(new Reform(newer, List.of(older), 4, List.of()));
     }
 
@@ -320,7 +317,7 @@ final class RecoveryPlanTest {
         DiskSummary damaged = disk(1, 3, 1, E1 + 2, E1 + 8, false);
         SortedMap<String, DiskReport> members = members(new Holds(whole, false), new Holds(damaged, false), EMPTY);
 
-        assertThat(plan(members, OperatorChoices.NONE)).isInstanceOf(Refuse.class);
+        assertThat(plan(members, NO_CHOICES)).isInstanceOf(Refuse.class);
         assertThat(plan(members, new OperatorChoices(Optional.empty(), true, Set.of())))
                 .isInstanceOf(Reform.class)
                 .extracting(plan -> ((Reform) plan).setAside())
@@ -329,12 +326,12 @@ final class RecoveryPlanTest {
 
     @Test
     void whereNoDiskIsOfAnyUseNothingIsDone() {
-        assertThat(plan(members(EMPTY, EMPTY, EMPTY), OperatorChoices.NONE))
+        assertThat(plan(members(EMPTY, EMPTY, EMPTY), NO_CHOICES))
                 .isEqualTo(new Refuse(
                         Why.NOTHING_LEFT,
                         "no member that answers holds data; bring back a volume with data, for example from a"
                                 + " volume snapshot"));
-        assertThat(plan(members(new Holds(disk(0, 1, 1, E1, E1 + 4, false), false)), OperatorChoices.NONE))
+        assertThat(plan(members(new Holds(disk(0, 1, 1, E1, E1 + 4, false), false)), NO_CHOICES))
                 .isEqualTo(new Refuse(
                         Why.NOTHING_LEFT,
                         "no ensemble can be formed from the remaining volumes (zk-0: log.1 at byte 16: bad); bring"
@@ -368,9 +365,7 @@ final class RecoveryPlanTest {
                 Optional.empty(),
                 Optional.empty());
 
-        assertThat(plan(
-                        members(new Holds(chosen, false), new Holds(promised, false), EMPTY, EMPTY, EMPTY),
-                        OperatorChoices.NONE))
+        assertThat(plan(members(new Holds(chosen, false), new Holds(promised, false), EMPTY, EMPTY, EMPTY), NO_CHOICES))
                 .isInstanceOf(Reform.class)
                 .extracting(plan -> ((Reform) plan).epoch())
                 .isEqualTo(12L);
@@ -382,7 +377,7 @@ final class RecoveryPlanTest {
         DiskSummary stray = of("00000000000000f2", disk(1, 3, 9, 9 * E1, 9 * E1, true));
         SortedMap<String, DiskReport> members = members(new Holds(ours, false), new Holds(stray, false), EMPTY);
 
-        assertThat(plan(members, OperatorChoices.NONE))
+        assertThat(plan(members, NO_CHOICES))
                 .isEqualTo(new Refuse(
                         Why.CHOICE_MISSING,
                         "the volumes belong to different ensembles (zk-0 to 00000000000000f1; zk-1 to"

@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Which requests a recovery sends, to which members, and in which order; the members are fakes. */
 final class RecoveryTest {
+    private static final OperatorChoices NO_CHOICES = new OperatorChoices(Optional.empty(), false, Set.of());
 
     /** Five members: their reports, the requests they received, and the effects. */
     private static final class LocalMembers extends NoEnsemble {
@@ -99,7 +101,7 @@ final class RecoveryTest {
 
     private void recover() throws InterruptedException {
         Recovery recovery = new Recovery(members, Duration.ofSeconds(20), said);
-        recovery.run(recovery.readVolumes(), OperatorChoices.NONE, Optional.empty());
+        recovery.run(recovery.readVolumes(), NO_CHOICES, Optional.empty());
     }
 
     @Test
@@ -139,7 +141,7 @@ final class RecoveryTest {
         members.holding("zk-1", 3, "0x300000009").holding("zk-4", 4, "0x400000002");
         Recovery recovery = new Recovery(members, Duration.ofSeconds(20), new HeardSentences("n"));
 
-        assertThatThrownBy(() -> recovery.run(recovery.readVolumes(), OperatorChoices.NONE, Optional.empty()))
+        assertThatThrownBy(() -> recovery.run(recovery.readVolumes(), NO_CHOICES, Optional.empty()))
                 .hasMessageStartingWith("not confirmed");
         assertThat(members.orders).isEmpty();
     }
@@ -151,7 +153,7 @@ final class RecoveryTest {
         var found = recovery.readVolumes();
         members.contents.put("zk-4", "");
 
-        assertThatThrownBy(() -> recovery.run(found, OperatorChoices.NONE, Optional.empty()))
+        assertThatThrownBy(() -> recovery.run(found, NO_CHOICES, Optional.empty()))
                 .hasMessage("zk-4 no longer answers; run the same command again");
         assertThat(members.orders).isEmpty();
     }

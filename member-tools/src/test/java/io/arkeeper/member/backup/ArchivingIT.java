@@ -21,10 +21,12 @@ import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.OldFiles;
 import io.arkeeper.testing.MountedSecret;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -177,6 +179,37 @@ final class ArchivingIT {
         newTerm(OWN);
         work();
         assertComplete(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"changed, 2", "compressed, 2", "torn, 1"})
+    void onlyDamageThatHidesTheEndOfAnEpochBeginsATimeline(String fault, int timelines) throws Exception {
+        leader.roll();
+        leader.nextEpoch();
+        Path log = leader.log().logs().resolve("log." + Long.toHexString(leader.write()));
+        leader.write();
+        leader.roll();
+        leader.nextEpoch();
+        leader.write();
+        byte[] bytes = Arrays.copyOf(Files.readAllBytes(log), 4096);
+        switch (fault) {
+            case "changed" -> bytes[30]++;
+            case "compressed" -> {
+                Files.delete(log);
+                log = Path.of(log + ".gz");
+                bytes = new byte[] {0x1f, (byte) 0x8b};
+            }
+            default -> {
+                int end = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf('B') + 1;
+                System.arraycopy(bytes, 16, bytes, end, 30);
+            }
+        }
+        Files.write(log, bytes);
+
+        newTerm(OWN);
+        work();
+
+        assertComplete(timelines);
     }
 
     @ParameterizedTest

@@ -101,7 +101,8 @@ final class LogShipper {
             records.reset();
             Optional<LogTail.Cursor> next =
                     log.read(cursor, committed, records, timeline.orElseThrow().fileBytes());
-            if (next.isEmpty() || (records.size() == 0 && isStuck(committed, now))) {
+            var damaged = next.isPresent() ? log.damagedBetween(cursor, next.get()) : Optional.empty();
+            if (next.isEmpty() || damaged.isPresent() || (records.size() == 0 && isStuck(committed, now))) {
                 begin();
             } else if (records.size() == 0) {
                 break;

@@ -1,7 +1,6 @@
 package io.arkeeper.member.server.files;
 
 import io.arkeeper.core.backup.Position;
-import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.server.files.DatabaseFiles.Named;
 import java.io.IOException;
@@ -66,8 +65,12 @@ public final class LiveReplay {
         if (LogStart.read(files.snapshots()) > snapshot.zxid()) {
             throw new IOException("a leader has replaced the data after " + Zxid.text(snapshot.zxid()));
         }
-        if (Zxid.epoch(at.zxid()) != Zxid.epoch(snapshot.zxid())) {
-            requireWholeLogs();
+        // Across epochs, the zxids do not show that a purge took the last transactions of one.
+        for (int i = 0; i < logs.size() && Zxid.epoch(at.zxid()) != Zxid.epoch(snapshot.zxid()); i++) {
+            boolean isNeeded = i == logs.size() - 1 || logs.get(i + 1).zxid() > snapshot.zxid() + 1;
+            if (isNeeded && !Files.exists(logs.get(i).file())) {
+                throw new NoSuchFileException(logs.get(i).file().toString());
+            }
         }
         for (var znode : subtree.znodes().entrySet()) {
             if (znode.getValue().acl().isEmpty()) {
@@ -87,6 +90,10 @@ public final class LiveReplay {
             if (next.isEmpty()) {
                 break;
             }
+            var damaged = log.damagedBetween(cursor, next.get());
+            if (damaged.isPresent()) {
+                throw new IOException("%s is damaged".formatted(damaged.get()));
+            }
             cursor = next.get();
             for (LogRecords records = new LogRecords(Arrays.copyOf(batch.array(), batch.size())); records.next(); ) {
                 TxnLogEntry entry = SerializeUtils.deserializeTxn(records.transaction());
@@ -105,21 +112,5 @@ public final class LiveReplay {
         }
         throw new IOException(
                 "the log lacks the transaction after " + Zxid.text(cursor.last().zxid()));
-    }
-
-    /** The zxids do not show whether the last transactions of an epoch are missing. */
-    private void requireWholeLogs() throws IOException {
-        for (int i = 0; i < logs.size(); i++) {
-            Named log = logs.get(i);
-            if (i == logs.size() - 1) { // it is being written, so it may look damaged
-                if (!Files.exists(log.file())) {
-                    throw new NoSuchFileException(log.file().toString());
-                }
-            } else if (logs.get(i + 1).zxid() > snapshot.zxid() + 1
-                    && LogReader.read(log.file(), log.zxid(), false).findings().stream()
-                            .anyMatch(Finding::isDamage)) {
-                throw new IOException("%s is damaged".formatted(log.file()));
-            }
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.member.server.files;
 
 import io.arkeeper.core.backup.Position;
+import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Zxid;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -40,9 +41,8 @@ public record LogTail(Path snapshots, Path logs) {
             // members that went back in time can use a zxid again
             return logged.filter(cursor -> cursor.last().equals(archived));
         }
-        return list(snapshots, "snapshot").containsKey(archived.zxid())
-                ? Optional.of(after(archived))
-                : Optional.empty();
+        boolean hasSnapshot = list(snapshots, "snapshot").containsKey(archived.zxid());
+        return hasSnapshot ? Optional.of(after(archived)) : Optional.empty();
     }
 
     /** Whether the log has a transaction with this zxid and this time, which no other ensemble has. */
@@ -74,9 +74,8 @@ public record LogTail(Path snapshots, Path logs) {
      */
     public Optional<Cursor> read(Cursor from, long committed, ByteSink out, int enough) throws IOException {
         var files = list(logs, "log"); // listed first: a log is complete once the next one exists
-        if (from.file() >= 0
-                && !files.containsKey(from.file())
-                && !files.containsKey(from.last().zxid() + 1)) {
+        long due = from.last().zxid() + 1;
+        if (from.file() >= 0 && !files.containsKey(from.file()) && !files.containsKey(due)) {
             return Optional.empty();
         }
         Cursor at = from;
@@ -99,6 +98,20 @@ public record LogTail(Path snapshots, Path logs) {
             }
         }
         return Optional.of(at);
+    }
+
+    /** Where {@link #read} crossed to another epoch, the zxids do not show whether damage hid the end of the former. */
+    public Optional<Path> damagedBetween(Cursor from, Cursor to) throws IOException {
+        if (Zxid.epoch(from.last().zxid()) != Zxid.epoch(to.last().zxid())) {
+            var files = list(logs, "log");
+            Long first = files.floorKey(Math.min(from.last().zxid() + 1, to.file()));
+            for (Path log : files.subMap(first == null ? -1 : first, to.file()).values()) {
+                if (LogReader.read(log, 0, false).findings().stream().anyMatch(Finding::isDamage)) {
+                    return Optional.of(log);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** The newest transaction that a purge may delete; -1 where it deletes nothing. */

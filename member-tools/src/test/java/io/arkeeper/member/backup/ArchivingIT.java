@@ -186,23 +186,22 @@ final class ArchivingIT {
     void onlyDamageThatHidesTheEndOfAnEpochBeginsATimeline(String fault, int timelines) throws Exception {
         leader.roll();
         leader.nextEpoch();
-        Path log = leader.log().logs().resolve("log." + Long.toHexString(leader.write()));
+        long intact = leader.write();
+        Path log = leader.log().logs().resolve("log." + Long.toHexString(intact));
         leader.write();
         leader.roll();
         leader.nextEpoch();
         leader.write();
         byte[] bytes = Arrays.copyOf(Files.readAllBytes(log), 4096);
+        int end = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf('B') + 1;
         switch (fault) {
-            case "changed" -> bytes[30]++;
+            case "changed" -> bytes[end - 2]++;
             case "compressed" -> {
                 Files.delete(log);
                 log = Path.of(log + ".gz");
                 bytes = new byte[] {0x1f, (byte) 0x8b};
             }
-            default -> {
-                int end = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf('B') + 1;
-                System.arraycopy(bytes, 16, bytes, end, 30);
-            }
+            default -> System.arraycopy(bytes, 16, bytes, end, 30);
         }
         Files.write(log, bytes);
 
@@ -210,6 +209,27 @@ final class ArchivingIT {
         work();
 
         assertComplete(timelines);
+        if (!fault.equals("compressed")) {
+            assertThat(archive.files(archive.timelines().getFirst()).headZxid()).isGreaterThanOrEqualTo(intact);
+        }
+    }
+
+    @Test
+    void theLogOfTheFormerEpochIsCheckedOnlyOnceWhileTheTargetFails() throws Exception {
+        leader.roll();
+        leader.nextEpoch();
+        leader.write();
+        Path target = root.resolve("target");
+        Files.move(target, root.resolve("away"));
+        Files.createFile(target);
+        assertThatThrownBy(shipper::ship).hasMessageContaining("check that its volume is mounted");
+
+        Files.write(leader.log().logs().resolve("log.100000001"), new byte[1]); // a second check would find this
+        Files.delete(target);
+        Files.move(root.resolve("away"), target);
+        work();
+
+        assertComplete(1);
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import io.arkeeper.member.server.LeaderTerm;
 import io.arkeeper.member.server.files.ByteSink;
 import io.arkeeper.member.server.files.LogTail;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -53,6 +54,8 @@ final class LogShipper {
     private long transactionsInFile = TimelineFiles.FILE_BYTES / 1024; // a guess until the first file
     private Optional<Instant> stuckSince = Optional.empty();
     private LogTail.Cursor cursor; // set with the timeline
+    private LogTail.Cursor checked; // `damaged` is about the step from here
+    private Optional<Path> damaged = Optional.empty();
     private Optional<TimelineId> proven = Optional.empty(); // has no identity, and ends in this log
     private long folder;
     private int pieces;
@@ -101,8 +104,7 @@ final class LogShipper {
             records.reset();
             Optional<LogTail.Cursor> next =
                     log.read(cursor, committed, records, timeline.orElseThrow().fileBytes());
-            var damaged = next.isPresent() ? log.damagedBetween(cursor, next.get()) : Optional.empty();
-            if (next.isEmpty() || damaged.isPresent() || (records.size() == 0 && isStuck(committed, now))) {
+            if (next.isEmpty() || (records.size() == 0 ? isStuck(committed, now) : passesDamage(next.get()))) {
                 begin();
             } else if (records.size() == 0) {
                 break;
@@ -117,6 +119,16 @@ final class LogShipper {
             }
         }
         fullFileAt = cursor.last().zxid() + transactionsInFile;
+    }
+
+    /** The check reads whole logs, so it is not repeated while the target fails. */
+    private boolean passesDamage(LogTail.Cursor next) throws IOException {
+        if (!cursor.equals(checked)) {
+            damaged = log.damagedBetween(cursor, next);
+            damaged.ifPresent(file -> LOG.warn("{} is damaged, so the backup gets a gap; check the disk", file));
+            checked = cursor;
+        }
+        return damaged.isPresent();
     }
 
     /** Whether a committed transaction cannot be read, because the log is damaged. */

@@ -67,7 +67,7 @@ public record LogTail(Path snapshots, Path logs) {
     }
 
     /**
-     * Copies the next records, until {@code out} has {@code enough} bytes.
+     * Copies the next records, until {@code out} has {@code enough} bytes or their epoch ends.
      *
      * @param committed later transactions are proposals, which the next leader may drop
      * @return empty where the next transaction is not in the log any more
@@ -85,7 +85,8 @@ public record LogTail(Path snapshots, Path logs) {
                 for (LogRecords records = new LogRecords(in); records.next(); ) {
                     Position next = records.position();
                     offset += records.size();
-                    if (next.zxid() > committed || out.size() >= enough) {
+                    boolean crosses = Zxid.epoch(next.zxid()) > Zxid.epoch(at.last.zxid());
+                    if (next.zxid() > committed || out.size() >= enough || (crosses && !at.equals(from))) {
                         return Optional.of(at);
                     }
                     if (Zxid.follows(at.last().zxid(), next.zxid())) {

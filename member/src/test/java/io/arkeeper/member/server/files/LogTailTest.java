@@ -55,7 +55,11 @@ final class LogTailTest {
     private List<Long> zxidsAfter(long zxid) throws IOException {
         LogTail log = new LogTail(folder, folder);
         ByteSink copied = new ByteSink();
-        log.read(log.find(new Position(zxid, Instant.EPOCH)).orElseThrow(), Long.MAX_VALUE, copied, Integer.MAX_VALUE);
+        LogTail.Cursor at = log.find(new Position(zxid, Instant.EPOCH)).orElseThrow();
+        for (int size = -1; size < copied.size(); ) {
+            size = copied.size();
+            at = log.read(at, Long.MAX_VALUE, copied, Integer.MAX_VALUE).orElseThrow();
+        }
         List<Long> zxids = new ArrayList<>();
         for (LogRecords records = new LogRecords(Arrays.copyOf(copied.array(), copied.size())); records.next(); ) {
             zxids.add(records.position().zxid());

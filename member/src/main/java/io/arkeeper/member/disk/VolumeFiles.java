@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -30,7 +30,7 @@ final class VolumeFiles {
                 temporary,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
                 attributes)) {
-            channel.write(ByteBuffer.wrap(text.getBytes(UTF_8)));
+            Channels.newOutputStream(channel).write(text.getBytes(UTF_8)); // the channel alone may write only a part
             channel.force(true);
         }
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -1,7 +1,5 @@
 package io.arkeeper.member.running;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.json.Tree;
@@ -14,7 +12,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.zookeeper.common.AtomicFileOutputStream;
+import org.apache.zookeeper.common.AtomicFileWritingIdiom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,8 +79,9 @@ public final class ApplyFailures {
 
     private void write(ApplyFailure failure) {
         Path file = note.orElseThrow();
-        try (OutputStream out = new AtomicFileOutputStream(file.toFile())) {
-            out.write(JSON.std.asString(failure.toMap()).getBytes(UTF_8));
+        try {
+            new AtomicFileWritingIdiom(
+                    file.toFile(), (OutputStream out) -> out.write(JSON.std.asBytes(failure.toMap())));
         } catch (IOException e) {
             LOG.error("{} cannot be written ({})", file, e.toString());
         }

@@ -1,10 +1,8 @@
 package io.arkeeper.member.server.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.arkeeper.core.database.Zxid;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -16,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.NoNodeException;
-import org.apache.zookeeper.common.AtomicFileOutputStream;
+import org.apache.zookeeper.common.AtomicFileWritingIdiom;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.Util;
 import org.apache.zookeeper.txn.TxnHeader;
@@ -52,9 +50,7 @@ public final class SkippedTransactions {
     }
 
     private static void write(Path file, String text) throws IOException {
-        try (OutputStream out = new AtomicFileOutputStream(file.toFile())) {
-            out.write(text.getBytes(UTF_8));
-        }
+        new AtomicFileWritingIdiom(file.toFile(), (Writer out) -> out.write(text));
     }
 
     /**

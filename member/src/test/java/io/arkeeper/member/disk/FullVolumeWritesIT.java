@@ -1,0 +1,53 @@
+package io.arkeeper.member.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.arkeeper.member.server.files.DatabaseFiles;
+import io.arkeeper.member.server.files.SampleDatabase;
+import io.arkeeper.member.server.files.SkippedTransactions;
+import io.arkeeper.member.testing.SmallDisk;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A small file keeps its old text if the volume has no room for the new one. */
+final class FullVolumeWritesIT {
+
+    private static final int PAGE = 4096;
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void aTextThatFitsOnlyInPartReplacesNothing() throws Exception {
+        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "1m")) {
+            Path file = Files.writeString(disk.root().resolve("zoo.cfg"), "old");
+            disk.fill(PAGE);
+
+            assertThatThrownBy(() -> VolumeFiles.replace(file, "x".repeat(2 * PAGE)))
+                    .hasMessageContaining("No space left");
+
+            assertThat(file).hasContent("old");
+        }
+    }
+
+    @Test
+    void skippingATransactionKeepsTheEpoch_andCanBeRepeated() throws Exception {
+        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "1m")) {
+            DatabaseFiles files = SampleDatabase.write(disk.root());
+            Path epoch = Files.writeString(files.snapshots().resolve("currentEpoch"), "1");
+            SkippedTransactions.order(files.snapshots(), List.of(0x100000008L), 2);
+            disk.fill(0);
+
+            assertThatThrownBy(() -> SkippedTransactions.carryOut(files)).hasMessageContaining("No space left");
+            assertThat(epoch).hasContent("1");
+
+            disk.free();
+            SkippedTransactions.carryOut(files);
+            assertThat(epoch).hasContent("2");
+        }
+    }
+}

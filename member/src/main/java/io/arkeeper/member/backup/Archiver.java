@@ -269,7 +269,7 @@ public final class Archiver implements LogReaders, AutoCloseable {
     private void reportGap(long archived) {
         observations.report(
                 Observations.Kind.GAP,
-                "The backup in %s has a gap %s, because the leader's log does not continue there, as after a volume ran low; no time in the gap can be restored. Check the target's speed, or enlarge the volumes"
+                "The backup in %s has a gap %s, because the leader's log does not continue there, as after a volume ran low or a log was damaged; no time in the gap can be restored. Check the leader's disk and the target's speed, or enlarge the volumes"
                         .formatted(
                                 archive, archived < 0 ? "before its next snapshot" : "after " + Zxid.text(archived)));
     }

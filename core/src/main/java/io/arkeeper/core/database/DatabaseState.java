@@ -165,21 +165,21 @@ public record DatabaseState(
         private long seen() {
             return Stream.concat(
                             snapshots.stream().filter(SnapshotContent::isSound).map(SnapshotContent::zxid),
-                            Stream.concat(
-                                            logs.stream().flatMap(log -> log.runs().stream()),
-                                            logs.stream().flatMap(log -> log.beyond().stream()))
-                                    .map(ZxidRun::last))
+                            logs.stream().flatMap(LogContent::intact).map(ZxidRun::last))
                     .mapToLong(Long::longValue)
                     .max()
                     .orElse(-1);
         }
 
         private long lost() {
-            return logs.stream()
-                    .flatMap(log -> Stream.concat(log.runs().stream(), log.beyond().stream()))
-                    .filter(run -> run.last() > reach)
-                    .mapToLong(run -> run.first() > reach ? run.count() : run.last() - reach)
-                    .sum();
+            long lost = 0;
+            long counted = reach; // logs can overlap
+            Stream<ZxidRun> runs = logs.stream().flatMap(LogContent::intact);
+            for (ZxidRun run : runs.sorted(Comparator.comparing(ZxidRun::first)).toList()) {
+                lost += Math.clamp(run.last() - counted, 0, run.count());
+                counted = Math.max(counted, run.last());
+            }
+            return lost;
         }
     }
 }

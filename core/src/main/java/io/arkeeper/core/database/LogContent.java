@@ -3,6 +3,7 @@ package io.arkeeper.core.database;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a transaction log holds.
@@ -30,6 +31,17 @@ public record LogContent(
 
     public long records() {
         return runs.stream().mapToLong(ZxidRun::count).sum();
+    }
+
+    /** This log, where another has the same zxid in its name. The directory's order decides which ZooKeeper reads. */
+    public LogContent beside(LogContent other) {
+        String what = "ZooKeeper may read it instead of %s; move one of them out of the folder".formatted(other.file);
+        Finding finding = new Finding(file, 0, what, Finding.Weight.DAMAGE);
+        return new LogContent(file, start, List.of(), intact().toList(), Optional.empty(), List.of(finding));
+    }
+
+    Stream<ZxidRun> intact() {
+        return Stream.concat(runs.stream(), beyond.stream());
     }
 
     boolean isFatal() {

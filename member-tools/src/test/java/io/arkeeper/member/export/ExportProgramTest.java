@@ -55,6 +55,25 @@ final class ExportProgramTest {
     }
 
     @Test
+    void aLogWithASuffixIsExported() throws IOException {
+        Files.move(copy.logs().resolve("log.100000007"), copy.logs().resolve("log.100000007.fixed"));
+
+        assertThat(ExportLine.of(ExportProgram.export(copy, folder))).hasValue(ExportLine.COMPLETE);
+        assertRestores(12);
+    }
+
+    @Test
+    void transactionsThatOnlyASecondLogHasAreNamedAsMissing() throws IOException {
+        Path log = copy.logs().resolve("log.100000007");
+        Files.move(log, copy.logs().resolve("log.100000007.bak"));
+        Files.createFile(log);
+
+        assertThat(ExportProgram.export(copy, folder))
+                .startsWith("DAMAGED ")
+                .contains("log.100000007.bak", "0x10000000c");
+    }
+
+    @Test
     void aLargeSnapshotTakesSeveralFiles() throws Exception {
         SampleDatabase.writeLargeSnapshot(copy, 12);
 

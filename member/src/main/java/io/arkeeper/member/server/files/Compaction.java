@@ -80,7 +80,8 @@ public final class Compaction {
         holes.resume();
         DatabaseState state = files.read();
         if (!state.isSound() || !state.starts() || state.isEmpty()) {
-            throw new IOException("the database is empty or damaged");
+            throw new IOException("the database is "
+                    + state.firstDamage().map(at -> "damaged: " + at).orElse("empty"));
         }
         long zxid = state.restorable();
         if (state.snapshots().stream().noneMatch(snapshot -> snapshot.zxid() == zxid && snapshot.isSound())) {

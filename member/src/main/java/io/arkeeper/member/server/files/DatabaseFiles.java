@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 public record DatabaseFiles(Path snapshots, Path logs) {
 
     static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.([0-9a-f]{1,16})(\\.gz|\\.snappy)?");
-    private static final Pattern LOG = Pattern.compile("log\\.([0-9a-f]{1,16})");
+    // ZooKeeper reads a log with any suffix, such as its toolkit's ".fixed".
+    private static final Pattern LOG = Pattern.compile("log\\.([0-9a-f]{1,16})(\\..*)?");
 
     record Named(Path file, long zxid) {}
 
@@ -44,7 +45,11 @@ public record DatabaseFiles(Path snapshots, Path logs) {
         List<LogContent> readLogs = new ArrayList<>();
         List<Named> found = listLogs();
         for (Named log : found) {
-            readLogs.add(LogReader.read(log.file(), log.zxid(), log.equals(found.getLast())));
+            long start = log.zxid();
+            LogContent content =
+                    LogReader.read(log.file(), start, start == found.getLast().zxid());
+            boolean isSecond = !readLogs.isEmpty() && readLogs.getLast().start() == start;
+            readLogs.add(isSecond ? content.beside(readLogs.getLast()) : content);
         }
         return DatabaseState.of(readSnapshots, readLogs, epochs());
     }
@@ -84,12 +89,17 @@ public record DatabaseFiles(Path snapshots, Path logs) {
     public long logBytesSinceSnapshot() throws IOException {
         long snapshot = listSnapshots().stream().mapToLong(Named::zxid).max().orElse(0);
         List<Named> all = listLogs();
-        long first = all.stream()
+        long first = startOfLogWith(snapshot + 1, all);
+        return bytes(all.stream().filter(log -> log.zxid() >= first));
+    }
+
+    /** 0 if all logs begin later. */
+    static long startOfLogWith(long zxid, List<Named> logs) {
+        return logs.stream()
                 .mapToLong(Named::zxid)
-                .filter(zxid -> zxid <= snapshot + 1)
+                .filter(start -> start <= zxid)
                 .max()
                 .orElse(0);
-        return bytes(all.stream().filter(log -> log.zxid() >= first));
     }
 
     /** A file that is deleted meanwhile counts as empty. */
@@ -101,6 +111,7 @@ public record DatabaseFiles(Path snapshots, Path logs) {
         return list(snapshots, SNAPSHOT);
     }
 
+    /** Several logs can have one zxid; the name without a suffix comes first. */
     List<Named> listLogs() throws IOException {
         return list(logs, LOG);
     }
@@ -117,7 +128,7 @@ public record DatabaseFiles(Path snapshots, Path logs) {
         } catch (NoSuchFileException e) {
             return List.of();
         }
-        found.sort(Comparator.comparingLong(Named::zxid));
+        found.sort(Comparator.comparingLong(Named::zxid).thenComparing(Named::file));
         return found;
     }
 

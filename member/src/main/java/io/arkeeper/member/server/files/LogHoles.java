@@ -27,7 +27,6 @@ import java.util.zip.Adler32;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
-import org.apache.zookeeper.server.persistence.Util;
 
 /**
  * Frees space inside transaction logs, on a volume that has none for a snapshot. Data that a later transaction has
@@ -46,8 +45,7 @@ final class LogHoles {
     private static final int WRITE_ONLY = 1; // O_WRONLY
     private static final int PUNCH = 3; // FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE
 
-    /** @param log the zxid in its name */
-    record Hole(long log, long record, long start, long bytes) {}
+    record Hole(Named log, long record, long start, long bytes) {}
 
     private final DatabaseFiles files;
 
@@ -66,7 +64,7 @@ final class LogHoles {
                         long start = Math.ceilDiv(at + PREFIX + data.position(), BLOCK) * BLOCK;
                         long end = (at + PREFIX + data.limit()) / BLOCK * BLOCK;
                         if (end > start) {
-                            holes.add(new Hole(log.zxid(), at, start, end - start));
+                            holes.add(new Hole(log, at, start, end - start));
                         }
                     }
                 }
@@ -108,7 +106,8 @@ final class LogHoles {
     }
 
     void make(Hole hole) throws IOException {
-        Path mark = files.logs().resolve(MARK + "%d-%d-%d-%d".formatted(hole.log, hole.record, hole.start, hole.bytes));
+        Path mark = files.logs()
+                .resolve(MARK + "%d-%d-%d-%d".formatted(hole.log.zxid(), hole.record, hole.start, hole.bytes));
         Optional<Path> earlier = mark(files);
         if (earlier.isPresent()) {
             Files.move(earlier.get(), mark, StandardCopyOption.ATOMIC_MOVE);
@@ -116,7 +115,7 @@ final class LogHoles {
             Files.createFile(mark);
         }
         OldFiles.force(files.logs());
-        Path log = files.logs().resolve(Util.makeLogName(hole.log));
+        Path log = hole.log.file();
         if (!punch(log, hole)) {
             if (earlier.isEmpty()) {
                 Files.delete(mark);
@@ -143,8 +142,11 @@ final class LogHoles {
                     .skip(1)
                     .mapToLong(Long::parseLong)
                     .toArray();
-            if (Files.exists(files.logs().resolve(Util.makeLogName(numbers[0])))) {
-                make(new Hole(numbers[0], numbers[1], numbers[2], numbers[3]));
+            Optional<Named> log = files.listLogs().stream()
+                    .filter(each -> each.zxid() == numbers[0])
+                    .findFirst();
+            if (log.isPresent()) {
+                make(new Hole(log.get(), numbers[1], numbers[2], numbers[3]));
             }
         }
     }

@@ -57,8 +57,8 @@ public final class OldFiles {
         List<Named> logs = files.listLogs();
         int next = 0;
         for (Named snapshot : files.listSnapshots()) {
-            long needed = Math.min(snapshot.zxid(), archived);
-            for (; next + 1 < logs.size() && logs.get(next + 1).zxid() <= needed && needsRoom.getAsBoolean(); next++) {
+            long needed = DatabaseFiles.startOfLogWith(Math.min(snapshot.zxid(), archived), logs);
+            for (; next + 1 < logs.size() && logs.get(next).zxid() < needed && needsRoom.getAsBoolean(); next++) {
                 delete(logs.get(next));
                 logStart = OptionalLong.of(logs.get(next + 1).zxid());
             }

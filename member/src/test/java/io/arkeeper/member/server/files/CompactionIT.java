@@ -165,6 +165,30 @@ final class CompactionIT {
     }
 
     @Test
+    void aLogWithASuffixIsReplacedToo() throws Exception {
+        fillWith(this::rewrite);
+        Files.move(files.logs().resolve("log.100000001"), files.logs().resolve("log.100000001.fixed"));
+
+        assertThat(compact()).isEmpty();
+
+        oneSnapshotHasAllData();
+    }
+
+    @Test
+    void twoLogsWithTheSameZxidStayAsTheyAre() throws Exception {
+        try (var in = Files.newInputStream(files.logs().resolve("log.100000001"))) {
+            Files.write(
+                    files.logs().resolve("log.100000001.bak"), in.readNBytes(600_000)); // without most of its padding
+        }
+        fillWith(this::rewrite);
+
+        assertThat(compact()).contains("log.100000001.bak");
+
+        Files.delete(files.logs().resolve("log.100000001.bak"));
+        allDataAreThere();
+    }
+
+    @Test
     void aCrashBetweenAHoleAndItsChecksumLosesNothing() throws Exception {
         fillWith(this::rewrite);
         LogHoles holes = new LogHoles(files);

@@ -142,6 +142,31 @@ final class DisksIT {
     }
 
     @Test
+    void anOlderCopyOfALogIsRefusedUntilItIsGone() throws Exception {
+        Path log;
+        try (TestMember member = start(0, 1)) {
+            member.awaitReady(DEADLINE);
+            member.create("/foo", "bar");
+            log = onlyFile("zk-0/log/version-2", "log.");
+            Files.copy(log, Path.of(log + ".bak"));
+            member.create("/foo2", "bar");
+        }
+
+        try (TestMember again = start(0, 1)) {
+            assertThat(again.failure())
+                    .hasMessageStartingWith("the database cannot be read: %s.bak ".formatted(log))
+                    .extracting(MemberFailure::code)
+                    .isEqualTo(MemberExit.DATABASE_UNREADABLE);
+        }
+
+        Files.delete(Path.of(log + ".bak"));
+        try (TestMember again = start(0, 1)) {
+            again.awaitReady(DEADLINE);
+            again.create("/foo2/child", "bar");
+        }
+    }
+
+    @Test
     void aTruncatedSnapshotWithLogsBesideItIsRefused() throws Exception {
         try (TestMember member = start(0, 1)) {
             member.awaitReady(DEADLINE);

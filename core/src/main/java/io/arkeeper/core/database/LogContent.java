@@ -33,10 +33,11 @@ public record LogContent(
         return runs.stream().mapToLong(ZxidRun::count).sum();
     }
 
-    /** This log, where another has the same zxid in its name. The directory's order decides which ZooKeeper reads. */
+    /** This log, where another has its zxid. ZooKeeper replays one or both in any order, and truncates only one. */
     public LogContent beside(LogContent other) {
-        String what = "ZooKeeper may read it instead of %s; move one of them out of the folder".formatted(other.file);
-        Finding finding = new Finding(file, 0, what, Finding.Weight.DAMAGE);
+        String what = "it has %d readable transactions and the same zxid as %s; move one of them out of the folder"
+                .formatted(records(), other.file);
+        Finding finding = new Finding(file, 0, what, Finding.Weight.FATAL);
         return new LogContent(file, start, List.of(), intact().toList(), Optional.empty(), List.of(finding));
     }
 

@@ -125,6 +125,9 @@ public final class EmbeddedServer {
                 config.getDataLogDir().toPath().resolve("version-2"));
 
         try {
+            if (files.hasCopyOfLog() && !files.read().starts()) { // ZooKeeper could undo writes with an older copy
+                throw new UncheckedIOException(new IOException("two logs have the same zxid"));
+            }
             SkippedTransactions.carryOut(files);
             if (!options.hasBackup() && config.purgePeriod().isPositive()) {
                 purge.start();

@@ -63,7 +63,9 @@ final class FullVolume {
                 tell("replaced its snapshots and logs with one snapshot of the same data");
             }
         } catch (IOException e) {
-            LOG.warn("cannot make room on its volume: {}", e.getMessage());
+            LOG.warn(
+                    "cannot make room on its volume: {}; tries again with more space or after a restart",
+                    e.getMessage());
         }
         triedWith = free() + disk.space().ofEach().getFirst().reserve() / 4;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.member.server.files.DatabaseFiles;
+import io.arkeeper.member.server.files.LogStart;
 import io.arkeeper.member.server.files.SampleDatabase;
 import io.arkeeper.member.server.files.SkippedTransactions;
 import io.arkeeper.member.testing.SmallDisk;
@@ -31,6 +32,18 @@ final class FullVolumeWritesIT {
                     .hasMessageContaining("No space left");
 
             assertThat(file).hasContent("old");
+        }
+    }
+
+    @Test
+    void theStartOfTheLogStaysKnown() throws Exception {
+        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "1m")) {
+            LogStart.write(disk.root(), 7);
+            disk.fill(0);
+
+            assertThatThrownBy(() -> LogStart.write(disk.root(), 8)).hasMessageContaining("No space left");
+
+            assertThat(LogStart.read(disk.root())).isEqualTo(7);
         }
     }
 

@@ -54,6 +54,12 @@ public record DatabaseFiles(Path snapshots, Path logs) {
         return DatabaseState.of(readSnapshots, readLogs, epochs());
     }
 
+    /** Whether two logs have the same zxid in their names. */
+    public boolean hasCopyOfLog() throws IOException {
+        List<Named> all = listLogs();
+        return all.stream().map(Named::zxid).distinct().count() < all.size();
+    }
+
     /** Whether a snapshot can be read to its end. */
     public static boolean isSound(File snapshot) {
         try {

@@ -103,7 +103,7 @@ public final class DatabaseReport {
             return "ok       %s: %s".formatted(log.file(), runs);
         }
         Finding finding = log.findings().getFirst();
-        return "%s%s; before it %s".formatted(mark(finding), finding, runs);
+        return mark(finding) + finding + (finding.offset() == 0 ? "" : "; before it " + runs);
     }
 
     private static String mark(Finding finding) {

@@ -1,11 +1,11 @@
 package io.arkeeper.member.server.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.apache.zookeeper.common.AtomicFileWritingIdiom;
 
 /**
  * The file {@code syncedAt} beside the snapshots: the zxid at which a leader last replaced or cut the data, or at which a start found
@@ -18,10 +18,7 @@ public final class LogStart {
     private LogStart() {}
 
     public static void write(Path snapshots, long zxid) throws IOException {
-        try (var out = new org.apache.zookeeper.common.AtomicFileOutputStream(
-                snapshots.resolve(FILE).toFile())) {
-            out.write(Long.toString(zxid).getBytes(UTF_8));
-        }
+        new AtomicFileWritingIdiom(snapshots.resolve(FILE).toFile(), (Writer out) -> out.write(Long.toString(zxid)));
     }
 
     public static long read(Path snapshots) {

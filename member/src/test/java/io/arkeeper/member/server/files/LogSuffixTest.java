@@ -43,15 +43,32 @@ final class LogSuffixTest {
     }
 
     @Test
-    void aSecondLogWithTheSameZxidIsNamed() throws IOException {
+    void anEqualCopyPreventsAStart() throws IOException {
         Files.copy(newer, Path.of(newer + ".bak"));
+
+        assertThat(files.read().starts()).isFalse();
+    }
+
+    @Test
+    void aDifferingCopyThatNoStartReadsPreventsNone() throws Exception {
+        SampleDatabase.writeLargeSnapshot(files, 1);
+        Files.writeString(Path.of(older + ".gz"), "no log at all");
+
+        assertThat(files.read().starts()).isTrue();
+        assertThat(SampleDatabase.restoreWithZooKeeper(root)).isEqualTo(LAST);
+    }
+
+    @Test
+    void aDifferingCopyIsNamedWithItsLength_andPreventsAStart() throws IOException {
+        Files.move(newer, Path.of(newer + ".bak"));
+        SampleDatabase.writeLog(root, 0x100000007L);
 
         DatabaseState state = files.read();
 
-        assertThat(state.firstDamage().orElseThrow().toString())
-                .startsWith("log.100000007.bak ")
-                .contains("instead of log.100000007");
-        assertThat(state.restorable()).isEqualTo(LAST);
+        assertThat(String.join("\n", new DatabaseReport(state).lines()))
+                .contains("DAMAGED  log.100000007.bak ", "6 readable transactions and the same zxid as log.100000007")
+                .doesNotContain("no transaction");
+        assertThat(state.starts()).isFalse();
     }
 
     @Test

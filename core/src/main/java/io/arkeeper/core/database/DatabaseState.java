@@ -175,7 +175,8 @@ public record DatabaseState(
             long lost = 0;
             long counted = reach; // logs can overlap
             Stream<ZxidRun> runs = logs.stream().flatMap(LogContent::intact);
-            for (ZxidRun run : runs.sorted(Comparator.comparing(ZxidRun::first)).toList()) {
+            for (ZxidRun run :
+                    runs.sorted(Comparator.comparingLong(ZxidRun::first)).toList()) {
                 lost += Math.clamp(run.last() - counted, 0, run.count());
                 counted = Math.max(counted, run.last());
             }

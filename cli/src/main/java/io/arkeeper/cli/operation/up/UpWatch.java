@@ -9,6 +9,7 @@ import io.arkeeper.cli.local.LocalMembers;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.cli.operation.Listener;
+import io.arkeeper.core.ServerRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 public final class UpWatch {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50); // faster updates are not visible
     private static final Wait ENDLESS = Wait.endless(POLL_INTERVAL);
+    // A new observer is ready as a follower first, and loses its requests when it changes its role.
+    private static final Wait NEW_ROLE = new Wait(Duration.ofSeconds(15), POLL_INTERVAL);
 
     private final LocalStart start;
     private final SupervisorProcess supervisor;
@@ -34,9 +37,10 @@ public final class UpWatch {
 
     /** For {@code --detach}. */
     public UpResult untilItServes(Duration timeout) throws InterruptedException {
-        Optional<UpResult> result = new Wait(timeout, POLL_INTERVAL).forResult(this::result);
-        if (result.isPresent()) {
-            return result.get();
+        List<PodStatus> pods = new Wait(timeout, POLL_INTERVAL).lastRead(this::lookUnlessStopped, UpWatch::isSettled);
+        if (isSettled(pods)) {
+            stopIfAllFailed(pods);
+            return isUp(pods) ? serving() : new UpResult.PartlyFailed();
         }
         ENDLESS.until(() -> {
             requireSupervisor();
@@ -45,17 +49,12 @@ public final class UpWatch {
         return new UpResult.Late(look().stream().filter(pod -> !pod.isReady()).toList());
     }
 
-    private Optional<UpResult> result() {
+    private List<PodStatus> lookUnlessStopped() {
         List<PodStatus> pods = look();
-        if (isUp(pods)) {
-            return Optional.of(serving());
+        if (!isSettled(pods)) {
+            requireSupervisor();
         }
-        if (isSettled(pods)) {
-            stopIfAllFailed(pods);
-            return Optional.of(new UpResult.PartlyFailed());
-        }
-        requireSupervisor();
-        return Optional.empty();
+        return pods;
     }
 
     /**
@@ -141,11 +140,16 @@ public final class UpWatch {
         }
     }
 
-    private UpResult.Serving serving() {
+    private UpResult.Serving serving() throws InterruptedException {
         progress.settle();
         Instance instance = instance().orElseThrow();
-        return new UpResult.Serving(
-                instance, EnsembleHealth.of(LocalMembers.ask(instance).values(), instance.servers()));
+        var members = NEW_ROLE.lastRead(
+                () -> LocalMembers.ask(instance).values(),
+                all -> all.stream()
+                                .filter(member -> member.ready() && member.role() == ServerRole.OBSERVER)
+                                .count()
+                        >= instance.wanted().observers());
+        return new UpResult.Serving(instance, EnsembleHealth.of(members, instance.servers()));
     }
 
     /** Returns once the members have stopped. */

@@ -3,6 +3,7 @@ package io.arkeeper.bundle.deb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,24 +74,24 @@ public record AptSource(
         fetchIndexes(archive, securityArchives);
         Files.createDirectories(directory);
         deleteIndexes(directory);
-        try (Stream<Path> files = Files.list(lists)) {
-            for (Path file : files.filter(AptSource::isIndex).toList()) {
-                Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
+        for (Path file : indexesIn(lists)) {
+            Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
     /** Fetches package files that the directory lacks. */
     public void download(Collection<PackageRecord> records) throws IOException {
         Path lists = Files.createDirectories(lists().resolve("partial")).getParent();
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(AptSource::isIndex).toList()) {
-                Files.copy(file, lists.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
+        for (Path file : indexesIn(directory)) {
+            Files.copy(file, lists.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
         List<String> arguments = new ArrayList<>(List.of("download"));
         records.forEach(record -> arguments.add(record.name() + "=" + record.version()));
         apt(directory, arguments);
+    }
+
+    private static List<Path> indexesIn(Path folder) throws IOException {
+        return Directories.list(folder).stream().filter(AptSource::isIndex).toList();
     }
 
     private static boolean isIndex(Path file) {
@@ -99,10 +100,8 @@ public record AptSource(
     }
 
     private static void deleteIndexes(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(AptSource::isIndex).toList()) {
-                Files.delete(file);
-            }
+        for (Path file : indexesIn(folder)) {
+            Files.delete(file);
         }
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.core.Sha256;
+import io.arkeeper.core.io.Directories;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.commons.compress.compressors.CompressorException;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 
@@ -151,12 +151,7 @@ public record DebDirectory(Path directory, Keyring keyring) {
     }
 
     private List<Path> list() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.sorted().toList();
-        }
+        return Files.isDirectory(directory) ? Directories.list(directory) : List.of();
     }
 
     private static List<PackageRecord> read(Path file, String path, DebianRelease release, Collection<String> names)

@@ -1,5 +1,6 @@
 package io.arkeeper.bundle.image;
 
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -15,7 +16,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The directory with results that later builds reuse: blobs, and records that map layers to blobs.
@@ -106,10 +106,8 @@ public record BuildCache(Path directory, InstantSource clock) {
         List<Kept> kept = new ArrayList<>();
         for (String name : PRUNED) {
             if (Files.isDirectory(directory.resolve(name))) {
-                try (Stream<Path> files = Files.list(directory.resolve(name))) {
-                    for (Path file : files.toList()) {
-                        add(file, kept);
-                    }
+                for (Path file : Directories.list(directory.resolve(name))) {
+                    add(file, kept);
                 }
             }
         }

@@ -7,6 +7,7 @@ import io.arkeeper.bundle.deb.DebianRelease;
 import io.arkeeper.bundle.deb.Keyring;
 import io.arkeeper.bundle.deb.PackageRecord;
 import io.arkeeper.bundle.deb.VerifiedDeb;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Gets Debian packages from the cache or the network, and verifies them either way.
@@ -101,11 +101,8 @@ final class Downloads {
     }
 
     private static boolean hasIndexes(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return false;
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.anyMatch(file -> file.getFileName().toString().endsWith("InRelease"));
-        }
+        return Files.isDirectory(directory)
+                && Directories.list(directory).stream()
+                        .anyMatch(file -> file.toString().endsWith("InRelease"));
     }
 }

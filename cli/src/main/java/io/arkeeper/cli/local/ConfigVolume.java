@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A ConfigMap as files, the way the kubelet writes it: each entry is a link into {@code ..data}, itself a link to a
@@ -50,17 +48,11 @@ public final class ConfigVolume {
     }
 
     private void removeOthersThan(Map<String, String> entries) throws IOException {
-        for (Path visible : list()) {
+        for (Path visible : Directories.list(directory)) {
             String name = visible.getFileName().toString();
             if (!name.startsWith("..") && !entries.containsKey(name)) {
                 Files.delete(visible);
             }
-        }
-    }
-
-    private List<Path> list() throws IOException {
-        try (Stream<Path> found = Files.list(directory)) {
-            return found.toList();
         }
     }
 }

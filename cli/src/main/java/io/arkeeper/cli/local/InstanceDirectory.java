@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.stream.Stream;
 
 /**
  * Where an ensemble's files are on this machine.
@@ -88,11 +87,9 @@ public record InstanceDirectory(Path root) {
     /** The same except for a folder below the root. */
     public void deleteAllBut(Path kept) throws IOException {
         for (Path inner = kept; !inner.equals(root); inner = inner.getParent()) {
-            try (Stream<Path> entries = Files.list(inner.getParent())) {
-                for (Path entry : entries.toList()) {
-                    if (!entry.equals(inner)) {
-                        Directories.delete(entry);
-                    }
+            for (Path entry : Directories.list(inner.getParent())) {
+                if (!entry.equals(inner)) {
+                    Directories.delete(entry);
                 }
             }
         }

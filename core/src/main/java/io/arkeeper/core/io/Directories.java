@@ -1,15 +1,31 @@
 package io.arkeeper.core.io;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Operations on whole directories. */
 public final class Directories {
 
     private Directories() {}
+
+    /** The entries of a directory, sorted. */
+    public static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        }
+    }
+
+    /** Waits until what the directory lists, or a file's content, has reached the disk. */
+    public static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
 
     /** Deletes a directory with everything in it, if it exists. Symbolic links are deleted, not followed. */
     public static void delete(Path directory) throws IOException {

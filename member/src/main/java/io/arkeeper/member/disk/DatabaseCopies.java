@@ -140,12 +140,12 @@ public final class DatabaseCopies {
 
     private static void rename(Path folder, String name) throws IOException {
         Files.move(folder, folder.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
-        VolumeFiles.force(folder.getParent());
+        Directories.force(folder.getParent());
     }
 
     private static void copy(Path file, Path target) throws IOException {
         Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
-        VolumeFiles.force(target);
+        Directories.force(target);
     }
 
     /** The oldest first. */

@@ -2,6 +2,7 @@ package io.arkeeper.member.disk;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.server.files.DatabaseFiles;
 import java.io.IOException;
@@ -49,11 +50,11 @@ final class EarlierLayout {
         fields.put("logs", paths.logVolume().relativize(earlier.logs()).toString());
         Files.createDirectories(file.getParent());
         VolumeFiles.replace(file, JSON.std.asString(fields) + "\n");
-        VolumeFiles.force(paths.root());
+        Directories.force(paths.root());
     }
 
     void delete() throws IOException {
         Files.deleteIfExists(file);
-        VolumeFiles.force(file.getParent());
+        Directories.force(file.getParent());
     }
 }

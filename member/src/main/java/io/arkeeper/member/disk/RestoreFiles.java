@@ -6,6 +6,7 @@ import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.backup.RestoreOrder;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
@@ -84,7 +85,7 @@ public final class RestoreFiles {
         expect(order);
         DiskFailures.writing(paths.root(), () -> {
             Files.move(expected, begun, StandardCopyOption.ATOMIC_MOVE);
-            VolumeFiles.force(begun.getParent());
+            Directories.force(begun.getParent());
         });
     }
 
@@ -103,7 +104,7 @@ public final class RestoreFiles {
             if (!isInstalled()) {
                 DatabaseCopies.delete(paths.snapshots());
                 Files.move(accepted, paths.snapshots(), StandardCopyOption.ATOMIC_MOVE);
-                VolumeFiles.force(paths.dataDir());
+                Directories.force(paths.dataDir());
             }
             new ConfigFiles(paths).write(config);
             new MemberNotes(paths).write(self, Phase.MEMBER, Optional.of(ensemble));
@@ -113,7 +114,7 @@ public final class RestoreFiles {
     public void finish() {
         DiskFailures.writing(paths.root(), () -> {
             Files.deleteIfExists(begun);
-            VolumeFiles.force(begun.getParent());
+            Directories.force(begun.getParent());
         });
     }
 

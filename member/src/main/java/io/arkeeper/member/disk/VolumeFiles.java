@@ -3,6 +3,7 @@ package io.arkeeper.member.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -16,7 +17,6 @@ import java.nio.file.attribute.FileAttribute;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Small files that must survive a power cut. */
 final class VolumeFiles {
@@ -34,14 +34,7 @@ final class VolumeFiles {
             channel.force(true);
         }
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        force(file.getParent());
-    }
-
-    /** Waits until the file, or what the directory lists, has reached the disk. */
-    static void force(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Directories.force(file.getParent());
     }
 
     /** The text of a file; empty where there is no such file. */
@@ -60,9 +53,9 @@ final class VolumeFiles {
 
     /** The files whose names begin so, sorted; none where there is no such directory. */
     static List<Path> list(Path directory, String prefix) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.getFileName().toString().startsWith(prefix))
-                    .sorted()
+        try {
+            return Directories.list(directory).stream()
+                    .filter(file -> file.getFileName().toString().startsWith(prefix))
                     .toList();
         } catch (NoSuchFileException e) {
             return List.of();

@@ -1,6 +1,7 @@
 package io.arkeeper.member.disk;
 
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.DatabaseSearch;
@@ -145,7 +146,7 @@ public final class VolumeTakeover {
                 paths.root(),
                 () -> receive(source, (file, target) -> {
                     Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
-                    VolumeFiles.force(target);
+                    Directories.force(target);
                 }));
     }
 
@@ -220,12 +221,12 @@ public final class VolumeTakeover {
                 transfer.run(file, to.resolve(file.getFileName()));
             }
         }
-        VolumeFiles.force(to);
+        Directories.force(to);
     }
 
     private static void rename(Path file, Path target) throws IOException {
         Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
-        VolumeFiles.force(file.getParent());
+        Directories.force(file.getParent());
     }
 
     private static boolean has(Path directory, String prefix) {

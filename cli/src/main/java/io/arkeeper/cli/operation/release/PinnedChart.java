@@ -1,10 +1,10 @@
 package io.arkeeper.cli.operation.release;
 
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -36,11 +36,8 @@ record PinnedChart(Path directory) implements AutoCloseable {
 
     @Override
     public void close() {
-        try (Stream<Path> files = Files.walk(directory)) {
-            List<Path> deepestFirst = files.toList().reversed();
-            for (Path file : deepestFirst) {
-                Files.delete(file);
-            }
+        try {
+            Directories.delete(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup.store;
 
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -40,9 +41,7 @@ public final class FolderStore implements ObjectStore {
             } finally {
                 Files.deleteIfExists(unfinished);
             }
-            try (FileChannel folder = FileChannel.open(file.getParent())) {
-                folder.force(true);
-            }
+            Directories.force(file.getParent());
         } catch (IOException e) {
             throw failure("written", e);
         }

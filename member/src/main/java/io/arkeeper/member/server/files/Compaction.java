@@ -4,6 +4,7 @@ import static io.arkeeper.core.DataSize.mebibytes;
 
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.server.files.DatabaseFiles.Named;
 import io.arkeeper.member.server.files.LogHoles.Hole;
 import java.io.IOException;
@@ -94,13 +95,13 @@ public final class Compaction {
                 Files.delete(snapshot.file());
             }
         }
-        OldFiles.force(files.snapshots());
+        Directories.force(files.snapshots());
         for (Named log : files.listLogs()) {
             Files.delete(log.file());
         }
         Optional<Path> mark = LogHoles.mark(files);
         if (mark.isPresent()) {
-            OldFiles.force(files.logs());
+            Directories.force(files.logs());
             Files.delete(mark.get());
         }
     }
@@ -152,12 +153,12 @@ public final class Compaction {
         Path snapshot = files.snapshots().resolve(Util.makeSnapshotName(zxid));
         try {
             new FileSnap(files.snapshots().toFile()).serialize(tree, sessions, unfinished.toFile(), false);
-            OldFiles.force(unfinished);
+            Directories.force(unfinished);
             Files.move(unfinished, snapshot, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(unfinished);
         }
-        OldFiles.force(files.snapshots());
+        Directories.force(files.snapshots());
         if (!DatabaseFiles.isSound(snapshot.toFile())) {
             Files.delete(snapshot);
             throw new IOException("the new snapshot %s cannot be read".formatted(snapshot));

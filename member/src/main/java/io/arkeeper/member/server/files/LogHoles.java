@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.server.files.DatabaseFiles.Named;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.Adler32;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataNode;
@@ -114,7 +114,7 @@ final class LogHoles {
         } else {
             Files.createFile(mark);
         }
-        OldFiles.force(files.logs());
+        Directories.force(files.logs());
         Path log = hole.log.file();
         if (!punch(log, hole)) {
             if (earlier.isEmpty()) {
@@ -156,10 +156,9 @@ final class LogHoles {
         if (!Files.isDirectory(files.logs())) {
             return Optional.empty();
         }
-        try (Stream<Path> all = Files.list(files.logs())) {
-            return all.filter(file -> file.getFileName().toString().startsWith(MARK))
-                    .findFirst();
-        }
+        return Directories.list(files.logs()).stream()
+                .filter(file -> file.getFileName().toString().startsWith(MARK))
+                .findFirst();
     }
 
     /** Java has no method for it. */

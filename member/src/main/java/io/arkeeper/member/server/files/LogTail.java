@@ -3,14 +3,13 @@ package io.arkeeper.member.server.files;
 import io.arkeeper.core.backup.Position;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.zookeeper.server.persistence.Util;
 
 /** Reads transactions from the log files while ZooKeeper writes them. It takes none of ZooKeeper's locks. */
@@ -126,10 +125,8 @@ public record LogTail(Path snapshots, Path logs) {
     /** ZooKeeper also reads a name with a suffix, such as its toolkit's ".fixed". The name without one sorts first. */
     private static NavigableMap<Long, Path> list(Path directory, String prefix) throws IOException {
         NavigableMap<Long, Path> found = new TreeMap<>();
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.sorted().toList()) {
-                found.putIfAbsent(Util.getZxidFromName(file.getFileName().toString(), prefix), file);
-            }
+        for (Path file : Directories.list(directory)) {
+            found.putIfAbsent(Util.getZxidFromName(file.getFileName().toString(), prefix), file);
         }
         found.headMap(0L).clear(); // other files
         return found;

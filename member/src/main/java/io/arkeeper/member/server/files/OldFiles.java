@@ -2,9 +2,9 @@ package io.arkeeper.member.server.files;
 
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.SnapshotContent;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.server.files.DatabaseFiles.Named;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -91,18 +91,11 @@ public final class OldFiles {
         Path file = snapshot.file();
         Version version = new Version(file, Files.size(file), Files.getLastModifiedTime(file));
         if (!read.containsKey(version)) {
-            force(file);
-            force(files.snapshots());
+            Directories.force(file);
+            Directories.force(files.snapshots());
             read.put(version, SnapshotReader.read(file, snapshot.zxid()));
         }
         return read.get(version);
-    }
-
-    /** Waits until the file, or what the directory lists, has reached the disk. */
-    static void force(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     private static void delete(Named old) throws IOException {

@@ -1,6 +1,7 @@
 package io.arkeeper.member.server.files;
 
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -90,15 +91,11 @@ public final class SkippedTransactions {
     }
 
     private static void deleteAllBut(Path kept, Path directory, String prefix) throws IOException {
-        List<Path> others;
-        try (Stream<Path> listed = Files.list(directory)) {
-            others = listed.filter(
-                            file -> Util.getZxidFromName(file.getFileName().toString(), prefix) >= 0)
-                    .filter(file -> !file.getFileName().equals(kept.getFileName()))
-                    .toList();
-        }
-        for (Path file : others) {
-            Files.delete(file);
+        for (Path file : Directories.list(directory)) {
+            Path name = file.getFileName();
+            if (Util.getZxidFromName(name.toString(), prefix) >= 0 && !name.equals(kept.getFileName())) {
+                Files.delete(file);
+            }
         }
     }
 

@@ -74,13 +74,13 @@ record KubernetesRecords(Connection connection, ReleaseName name) implements Ens
     public List<Tree> events() {
         Set<String> objects = new TreeSet<>(Set.of(name + "-zookeeper")); // its events outlast a StatefulSet
         for (Tree set : permitted(ApiResource.STATEFUL_SETS)) {
-            objects.add(nameOf(set));
+            objects.add(ApiResource.nameOf(set));
             IntStream.range(0, set.tree("spec").number("replicas", 1))
-                    .forEach(ordinal -> objects.add(nameOf(set) + "-" + ordinal));
+                    .forEach(ordinal -> objects.add(ApiResource.nameOf(set) + "-" + ordinal));
         }
         Stream.of(ApiResource.PODS, ApiResource.CLAIMS, ApiResource.SERVICES)
                 .flatMap(kind -> permitted(kind).stream())
-                .forEach(object -> objects.add(nameOf(object)));
+                .forEach(object -> objects.add(ApiResource.nameOf(object)));
         return objects.stream().map(object -> ask(() -> eventsOf(object))).toList().stream()
                 .flatMap(asked -> ParallelRequests.answer(asked).stream())
                 .toList();
@@ -138,7 +138,7 @@ record KubernetesRecords(Connection connection, ReleaseName name) implements Ens
         Stream.of(ApiResource.STATEFUL_SETS, ApiResource.PODS)
                 .flatMap(kind -> permitted(kind).stream())
                 .forEach(object -> addReferences("", object.tree("spec").asMap(), required));
-        permitted(ApiResource.SECRETS).forEach(secret -> required.put(nameOf(secret), true));
+        permitted(ApiResource.SECRETS).forEach(secret -> required.put(ApiResource.nameOf(secret), true));
         Map<String, Supplier<List<byte[]>>> secrets = new TreeMap<>();
         required.forEach((secret, mustExist) -> secrets.put(secret, () -> entries(secret, mustExist)));
         return secrets;
@@ -185,9 +185,5 @@ record KubernetesRecords(Connection connection, ReleaseName name) implements Ens
 
     private List<Tree> permitted(ApiResource kind) {
         return ClusterFailure.unlessForbidden(() -> list(kind)).orElse(List.of());
-    }
-
-    private static String nameOf(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 }

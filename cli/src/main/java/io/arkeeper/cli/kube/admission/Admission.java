@@ -146,7 +146,7 @@ public record Admission(Cluster cluster, String namespace) {
                 "%s/%s is denied in a dry run: %s; %s"
                         .formatted(
                                 object.requiredText("kind"),
-                                ControllerObjects.nameOf(object),
+                                ApiResource.nameOf(object),
                                 reason(failure),
                                 object.requiredText("kind").equals("PersistentVolumeClaim")
                                         ? "set claimLabels or claimAnnotations before the installation; later, create the member's claims yourself"

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.admission;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ record ControllerObjects(Tree set) {
         labels.put("apps.kubernetes.io/pod-index", "0");
         Map<String, Object> metadata = template.tree("metadata").asMap();
         metadata.put("name", podName());
-        metadata.put("generateName", nameOf(set) + "-");
+        metadata.put("generateName", ApiResource.nameOf(set) + "-");
         metadata.put("labels", labels);
         metadata.put(
                 "ownerReferences",
@@ -30,14 +31,13 @@ record ControllerObjects(Tree set) {
                         "kind",
                         "StatefulSet",
                         "name",
-                        nameOf(set),
+                        ApiResource.nameOf(set),
                         "uid",
                         set.tree("metadata").text("uid").orElse(NO_UID_YET),
                         "controller",
                         true)));
 
-        List<String> claims =
-                templates().stream().map(ControllerObjects::nameOf).toList();
+        List<String> claims = templates().stream().map(ApiResource::nameOf).toList();
         List<Map<String, ?>> volumes = new ArrayList<>();
         claims.forEach(claim -> volumes.add(
                 Map.of("name", claim, "persistentVolumeClaim", Map.of("claimName", claim + "-" + podName()))));
@@ -55,7 +55,7 @@ record ControllerObjects(Tree set) {
         return templates().stream()
                 .map(template -> {
                     Map<String, Object> metadata = template.tree("metadata").asMap();
-                    metadata.put("name", nameOf(template) + "-" + podName());
+                    metadata.put("name", ApiResource.nameOf(template) + "-" + podName());
                     return object(
                             "PersistentVolumeClaim",
                             metadata,
@@ -69,14 +69,10 @@ record ControllerObjects(Tree set) {
     }
 
     private String podName() {
-        return nameOf(set) + "-0";
+        return ApiResource.nameOf(set) + "-0";
     }
 
     private static Tree object(String kind, Map<String, Object> metadata, Map<String, Object> spec) {
         return Tree.of(kind, Map.of("apiVersion", "v1", "kind", kind, "metadata", metadata, "spec", spec));
-    }
-
-    static String nameOf(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 }

@@ -224,7 +224,7 @@ final class ClientConfig {
         };
     }
 
-    private static Optional<String> filled(Tree tree, String key) {
+    static Optional<String> filled(Tree tree, String key) {
         return tree.text(key).filter(text -> !text.isBlank());
     }
 

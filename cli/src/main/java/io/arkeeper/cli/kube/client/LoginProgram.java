@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.client;
 
+import static io.arkeeper.cli.kube.client.ClientConfig.filled;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.cli.text.JsonText;
@@ -179,9 +180,5 @@ final class LoginProgram {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static Optional<String> filled(Tree tree, String key) {
-        return tree.text(key).filter(text -> !text.isBlank());
     }
 }

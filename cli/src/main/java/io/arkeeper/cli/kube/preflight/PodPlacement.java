@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.preflight;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.objects.LabelSelector;
 import io.arkeeper.cli.kube.objects.NodeOutage;
 import io.arkeeper.cli.kube.objects.NodeSelector;
@@ -50,7 +51,7 @@ public final class PodPlacement {
      */
     public PodPlacement(Tree template, List<Tree> nodes, List<Tree> neighbours, Function<String, List<Tree>> podsOn) {
         this.template = template;
-        nodes.forEach(node -> this.nodes.put(name(node), node));
+        nodes.forEach(node -> this.nodes.put(ApiResource.nameOf(node), node));
         this.neighbours = neighbours;
         this.podsOn = podsOn;
         this.repulsions = neighbours.stream().flatMap(this::repulsions).toList();
@@ -78,7 +79,8 @@ public final class PodPlacement {
         }
         for (Repulsion each : repulsions) {
             if (domain(each.rule(), node).equals(Optional.of(each.domain()))) {
-                return Optional.of("runs %s, which the anti-affinity keeps apart from it".formatted(name(each.pod())));
+                return Optional.of("runs %s, which the anti-affinity keeps apart from it"
+                        .formatted(ApiResource.nameOf(each.pod())));
             }
         }
         if (spreads.stream().anyMatch(spread -> isSkewed(spread, node))) {
@@ -155,9 +157,5 @@ public final class PodPlacement {
 
     private static Map<String, String> labels(Tree object) {
         return object.tree("metadata").textsByKey("labels");
-    }
-
-    private static String name(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 }

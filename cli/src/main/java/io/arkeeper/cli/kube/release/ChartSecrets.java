@@ -48,7 +48,7 @@ public final class ChartSecrets {
     public static List<String> namesOf(String release, String namespace, Cluster cluster) {
         return cluster.list(ApiResource.SECRETS.path(namespace) + "?" + AppLabel.selector(release)).stream()
                 .filter(secret -> annotation(secret, WHAT).isPresent())
-                .map(ChartSecrets::name)
+                .map(ApiResource::nameOf)
                 .toList();
     }
 
@@ -56,7 +56,7 @@ public final class ChartSecrets {
     public static Optional<String> ofMembers(RenderedManifest manifest) {
         return manifest.ofKind("Secret").stream()
                 .filter(secret -> annotation(secret, WHAT).equals(Optional.of(MEMBERS)))
-                .map(ChartSecrets::name)
+                .map(ApiResource::nameOf)
                 .findFirst();
     }
 
@@ -69,14 +69,17 @@ public final class ChartSecrets {
             RenderedManifest before, RenderedManifest after, Function<String, Optional<Tree>> live, Instant now) {
         List<Tree> made = after.ofKind("Secret").stream()
                 .filter(secret -> annotation(secret, WHAT).isPresent())
-                .filter(secret -> before.objects().containsKey("Secret/" + name(secret)))
+                .filter(secret -> before.objects().containsKey("Secret/" + ApiResource.nameOf(secret)))
                 .toList();
         Map<String, Tree> found = new LinkedHashMap<>();
-        made.forEach(secret -> live.apply(name(secret)).ifPresent(there -> found.put(name(secret), there)));
-        boolean hasCa = made.stream().filter(ChartSecrets::isCa).allMatch(secret -> found.containsKey(name(secret)));
+        made.forEach(secret -> live.apply(ApiResource.nameOf(secret))
+                .ifPresent(there -> found.put(ApiResource.nameOf(secret), there)));
+        boolean hasCa = made.stream()
+                .filter(ChartSecrets::isCa)
+                .allMatch(secret -> found.containsKey(ApiResource.nameOf(secret)));
         List<Renewal> due = new ArrayList<>();
-        made.forEach(secret -> why(secret, Optional.ofNullable(found.get(name(secret))), hasCa, now)
-                .ifPresent(why -> due.add(new Renewal(name(secret), why))));
+        made.forEach(secret -> why(secret, Optional.ofNullable(found.get(ApiResource.nameOf(secret))), hasCa, now)
+                .ifPresent(why -> due.add(new Renewal(ApiResource.nameOf(secret), why))));
         return due;
     }
 
@@ -121,10 +124,6 @@ public final class ChartSecrets {
     private static Optional<String> annotation(Tree object, String name) {
         return Optional.ofNullable(
                 object.tree("metadata").textsByKey("annotations").get(name));
-    }
-
-    private static String name(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 
     /** The part that is the same each time the same values are rendered. */

@@ -37,11 +37,11 @@ public record ClaimUsers(Cluster cluster, String namespace) {
         List<String> names = claims.stream().map(ClaimView::name).toList();
         Map<String, String> users = new HashMap<>();
         cluster.forEach(ApiResource.PODS.path(namespace), POD, pod -> mounted(pod)
-                .filter(claim -> names.contains(claim) && !isIgnored.test(name(pod)))
-                .forEach(claim -> users.putIfAbsent(claim, "the pod " + name(pod))));
+                .filter(claim -> names.contains(claim) && !isIgnored.test(ApiResource.nameOf(pod)))
+                .forEach(claim -> users.putIfAbsent(claim, "the pod " + ApiResource.nameOf(pod))));
         cluster.forEach(ApiResource.STATEFUL_SETS.path(namespace), SET, set -> names.stream()
-                .filter(claim -> uses(set, claim) && !isIgnored.test(name(set)))
-                .forEach(claim -> users.putIfAbsent(claim, "the StatefulSet " + name(set))));
+                .filter(claim -> uses(set, claim) && !isIgnored.test(ApiResource.nameOf(set)))
+                .forEach(claim -> users.putIfAbsent(claim, "the StatefulSet " + ApiResource.nameOf(set))));
         return claims.stream()
                 .map(claim -> claim.withUser(Optional.ofNullable(users.get(claim.name()))))
                 .toList();
@@ -54,7 +54,7 @@ public record ClaimUsers(Cluster cluster, String namespace) {
         long end = spec.tree("ordinals").number("start", 0) + (long) replicas;
         return mounted(spec.tree("template")).anyMatch(claim::equals)
                 || spec.trees("volumeClaimTemplates").stream()
-                        .map(template -> name(template) + "-" + name(set) + "-")
+                        .map(template -> ApiResource.nameOf(template) + "-" + ApiResource.nameOf(set) + "-")
                         .filter(prefix -> claim.matches(Pattern.quote(prefix) + "[0-9]{1,9}"))
                         .anyMatch(prefix -> replicas == 0 || Integer.parseInt(claim.substring(prefix.length())) < end);
     }
@@ -62,9 +62,5 @@ public record ClaimUsers(Cluster cluster, String namespace) {
     private static Stream<String> mounted(Tree pod) {
         return pod.tree("spec").trees("volumes").stream()
                 .flatMap(volume -> volume.tree("persistentVolumeClaim").text("claimName").stream());
-    }
-
-    private static String name(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 }

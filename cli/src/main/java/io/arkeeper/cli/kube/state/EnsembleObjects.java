@@ -76,7 +76,7 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
     private Stream<Tree> relabelledWith(Tree set, ApiResource kind) {
         Map<String, String> labels = new LinkedHashMap<>(labelsOf(set));
         labels.keySet().retainAll(List.of(AppLabel.KEY, AppLabel.INSTANCE));
-        return isLabelled(labels) ? Stream.empty() : matching(kind, labels, nameOf(set)).stream();
+        return isLabelled(labels) ? Stream.empty() : matching(kind, labels, ApiResource.nameOf(set)).stream();
     }
 
     private List<Tree> candidates() {
@@ -91,7 +91,7 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
 
     private List<Tree> pods(List<Tree> sets, List<Tree> labelled) {
         return selected(ApiResource.PODS, sets).orElse(labelled).stream()
-                .filter(pod -> sets.isEmpty() || isMember(nameOf(pod), sets))
+                .filter(pod -> sets.isEmpty() || isMember(ApiResource.nameOf(pod), sets))
                 .toList();
     }
 
@@ -100,7 +100,7 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
                 candidates.stream().filter(set -> releaseOf(set).equals(name)).toList();
         List<String> several = voters(ofRelease)
                 .filter(set -> OtherChart.of(set).isEmpty())
-                .map(EnsembleObjects::nameOf)
+                .map(ApiResource::nameOf)
                 .toList();
         if (several.size() < 2 && !ofRelease.isEmpty()) {
             return ofRelease;
@@ -113,7 +113,7 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
         }
         return namesOf(candidates).contains(name)
                 ? candidates.stream()
-                        .filter(set -> nameOf(set).equals(isOfObservers(set) ? name + "-observer" : name))
+                        .filter(set -> ApiResource.nameOf(set).equals(isOfObservers(set) ? name + "-observer" : name))
                         .toList()
                 : List.of();
     }
@@ -123,25 +123,25 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
         Map<String, Long> ensembles =
                 voters(sets).collect(Collectors.groupingBy(this::releaseOf, Collectors.counting()));
         return voters(sets)
-                .map(set -> ensembles.get(releaseOf(set)) == 1 ? releaseOf(set) : nameOf(set))
+                .map(set -> ensembles.get(releaseOf(set)) == 1 ? releaseOf(set) : ApiResource.nameOf(set))
                 .toList();
     }
 
     /** The StatefulSet of the observers is deleted before their last pods. */
     private static boolean isMember(String pod, List<Tree> sets) {
         return sets.stream()
-                .map(set -> nameOf(set).replaceFirst(isOfObservers(set) ? "-observer$" : "$", ""))
+                .map(set -> ApiResource.nameOf(set).replaceFirst(isOfObservers(set) ? "-observer$" : "$", ""))
                 .anyMatch(ensemble -> pod.matches(Pattern.quote(ensemble) + "(-observer)?-[0-9]+"));
     }
 
     /** A claim that was made by hand, such as one from a snapshot, needs only its name to be mounted. */
     private List<Tree> claims(List<Tree> sets, List<Tree> labelled) {
         List<Tree> known = selected(ApiResource.CLAIMS, sets).orElse(labelled);
-        List<String> names = known.stream().map(EnsembleObjects::nameOf).toList();
+        List<String> names = known.stream().map(ApiResource::nameOf).toList();
         List<CompletableFuture<Optional<Tree>>> asked = sets.stream()
                 .flatMap(set -> set.tree("spec").trees("volumeClaimTemplates").stream()
-                        .flatMap(template ->
-                                EnsembleSet.of(set).podNames().stream().map(pod -> nameOf(template) + "-" + pod)))
+                        .flatMap(template -> EnsembleSet.of(set).podNames().stream()
+                                .map(pod -> ApiResource.nameOf(template) + "-" + pod)))
                 .filter(claim -> !names.contains(claim))
                 .map(claim -> ask(() -> named(ApiResource.CLAIMS, claim)))
                 .toList();
@@ -152,7 +152,7 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
     /** Reads one object with the permission to list, which is all that the other requests need. */
     public Optional<Tree> named(ApiResource kind, String object) {
         return cluster.list(kind.path(namespace) + "?fieldSelector=metadata.name%3D" + object).stream()
-                .filter(found -> nameOf(found).equals(object))
+                .filter(found -> ApiResource.nameOf(found).equals(object))
                 .findFirst();
     }
 
@@ -176,7 +176,8 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
         String path = labels.entrySet().stream()
                 .map(label -> label.getKey() + "%3D" + label.getValue())
                 .collect(Collectors.joining(",", kind.path(namespace) + "?labelSelector=", ""));
-        return cluster.list(path, Fields.ALL, object -> nameOf(object).startsWith(prefix));
+        return cluster.list(
+                path, Fields.ALL, object -> ApiResource.nameOf(object).startsWith(prefix));
     }
 
     /** Tools overwrite labels, and do not remove them. */
@@ -203,9 +204,5 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
 
     private static Map<String, String> labelsOf(Tree object) {
         return object.tree("metadata").textsByKey("labels");
-    }
-
-    private static String nameOf(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 }

@@ -198,20 +198,16 @@ public record EnsembleSnapshotReader(
         try {
             Optional<Tree> known = sets.stream()
                     .filter(set -> made.requiredText("kind").equals("StatefulSet")
-                            && name(set).equals(name(made)))
+                            && ApiResource.nameOf(set).equals(ApiResource.nameOf(made)))
                     .findFirst();
             return ManualEdit.between(
-                    made, known.or(() -> cluster.get(ApiResource.of(made).path(namespace, name(made)))));
+                    made, known.or(() -> cluster.get(ApiResource.of(made).path(namespace, ApiResource.nameOf(made)))));
         } catch (ClusterFailure e) {
             if (e.kind() == ClusterFailure.Kind.FORBIDDEN) {
                 return List.of(); // without the right to read it, no difference is known
             }
             throw e;
         }
-    }
-
-    private static String name(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 
     /** Helm's record; also empty if the user may not read Secrets. */

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.storage;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.core.json.Tree;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class ClaimTemplates {
     /** The sizes as they are written, by the template's name. */
     static Map<String, String> sizes(Tree set) {
         Map<String, String> sizes = new LinkedHashMap<>();
-        set.tree("spec").trees(FIELD).forEach(template -> sizes.put(name(template), requested(template)));
+        set.tree("spec").trees(FIELD).forEach(template -> sizes.put(ApiResource.nameOf(template), requested(template)));
         return sizes;
     }
 
@@ -44,7 +45,7 @@ public final class ClaimTemplates {
                 .map(template -> with(
                         template,
                         List.of("spec", "resources", "requests", "storage"),
-                        sizes.getOrDefault(name(template), requested(template))))
+                        sizes.getOrDefault(ApiResource.nameOf(template), requested(template))))
                 .toList();
         return templates.isEmpty() ? set : Tree.of(set.toString(), with(set, List.of("spec", FIELD), templates));
     }
@@ -54,9 +55,5 @@ public final class ClaimTemplates {
         String key = path.getFirst();
         copy.put(key, path.size() == 1 ? value : with(tree.tree(key), path.subList(1, path.size()), value));
         return copy;
-    }
-
-    static String name(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 }

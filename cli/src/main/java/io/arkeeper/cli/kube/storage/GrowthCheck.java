@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.storage;
 
-import static io.arkeeper.cli.kube.storage.ClaimTemplates.name;
+import static io.arkeeper.cli.kube.api.ApiResource.nameOf;
 
 import io.arkeeper.cli.kube.api.AccessReview;
 import io.arkeeper.cli.kube.api.ApiResource;
@@ -132,7 +132,7 @@ final class GrowthCheck {
                 .filter(left -> left.isLessThan(need))
                 .map(left ->
                         "the claims need %s more, and quota %s has %s of %s left; raise the quota, or choose a smaller size"
-                                .formatted(need.asBytes(), name(quota), left.asBytes(), resource));
+                                .formatted(need.asBytes(), nameOf(quota), left.asBytes(), resource));
     }
 
     /** A quota that was lowered later keeps existing objects, but admits no replacement. */
@@ -141,7 +141,7 @@ final class GrowthCheck {
                 .filter(left ->
                         left.isLessThan(Quantity.ZERO) && !plan.setsToReplace().isEmpty())
                 .map(_ -> "%s of quota %s is exceeded, so the StatefulSet could not be created again; raise the quota"
-                        .formatted(SET_COUNT, name(quota)));
+                        .formatted(SET_COUNT, nameOf(quota)));
     }
 
     private static Optional<Quantity> left(Tree quota, String resource) {
@@ -155,12 +155,12 @@ final class GrowthCheck {
     private Stream<String> sets() {
         return plan.setsToReplace().stream().flatMap(set -> {
             if (set.tree("metadata").has("deletionTimestamp")) {
-                return Stream.of("StatefulSet %s is being deleted; wait until it is deleted".formatted(name(set)));
+                return Stream.of("StatefulSet %s is being deleted; wait until it is deleted".formatted(nameOf(set)));
             }
             boolean isShrinking =
                     set.tree("status").number("replicas", 0) > set.tree("spec").number("replicas", 1);
             return isShrinking
-                    ? Stream.of("StatefulSet %s is removing pods; wait until they have stopped".formatted(name(set)))
+                    ? Stream.of("StatefulSet %s is removing pods; wait until they have stopped".formatted(nameOf(set)))
                     : Stream.empty();
         });
     }
@@ -174,7 +174,7 @@ final class GrowthCheck {
                         ApiResource.STATEFUL_SETS.path(namespace) + DRY_RUN,
                         SavedSets.copy(ClaimTemplates.withSizes(set, plan.largerSizes(set)))))
                 .filter(e -> e.code() != CONFLICT && !e.getMessage().contains("exceeded quota"))
-                .map(e -> "StatefulSet %s could not be created again: %s".formatted(name(set), e.getMessage())));
+                .map(e -> "StatefulSet %s could not be created again: %s".formatted(nameOf(set), e.getMessage())));
         return Stream.concat(ofClaims, ofSets);
     }
 

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.storage;
 
-import static io.arkeeper.cli.kube.storage.ClaimTemplates.name;
+import static io.arkeeper.cli.kube.api.ApiResource.nameOf;
 
 import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.cli.kube.objects.Quantity;
@@ -39,7 +39,7 @@ public final class GrowthPlan {
     }
 
     private static Optional<Tree> counterpart(Tree set, RenderedManifest in) {
-        return Optional.ofNullable(in.objects().get("StatefulSet/" + name(set)));
+        return Optional.ofNullable(in.objects().get("StatefulSet/" + nameOf(set)));
     }
 
     private static Map<String, String> larger(Tree wanted, Tree present) {
@@ -76,7 +76,8 @@ public final class GrowthPlan {
         Map<String, Tree> objects = new LinkedHashMap<>(after.objects());
         for (Tree present : setsToReplace()) {
             Map<String, String> sizes = ClaimTemplates.sizes(present);
-            objects.computeIfPresent("StatefulSet/" + name(present), (_, set) -> ClaimTemplates.withSizes(set, sizes));
+            objects.computeIfPresent(
+                    "StatefulSet/" + nameOf(present), (_, set) -> ClaimTemplates.withSizes(set, sizes));
         }
         return new RenderedManifest(objects);
     }
@@ -99,11 +100,11 @@ public final class GrowthPlan {
     private List<MemberClaim> claims(List<Tree> all, Predicate<String> templates) {
         List<MemberClaim> claims = new ArrayList<>();
         after.statefulSet().ifPresent(voters -> {
-            claims.addAll(claims(all, templates, name(voters), voters, replicas(voters)));
+            claims.addAll(claims(all, templates, nameOf(voters), voters, replicas(voters)));
             claims.addAll(claims(
                     all,
                     templates,
-                    name(voters) + "-observer",
+                    nameOf(voters) + "-observer",
                     after.observers().orElse(voters),
                     after.observers().map(GrowthPlan::replicas).orElse(0)));
         });
@@ -116,7 +117,8 @@ public final class GrowthPlan {
         return ClaimTemplates.sizes(set).entrySet().stream()
                 .filter(size -> templates.test(size.getKey()))
                 .flatMap(size -> all.stream()
-                        .filter(claim -> name(claim).matches(Pattern.quote(size.getKey() + "-" + setName) + "-[0-9]+"))
+                        .filter(claim ->
+                                nameOf(claim).matches(Pattern.quote(size.getKey() + "-" + setName) + "-[0-9]+"))
                         .map(claim -> new MemberClaim(
                                 claim, size.getValue(), ClaimView.of(claim).ordinal() < replicas)))
                 .toList();
@@ -137,7 +139,7 @@ public final class GrowthPlan {
                                         claim.isUsed() ? "" : " (no member uses it)")),
                         setsToReplace().stream()
                                 .map(set -> "create StatefulSet %s again with the new size; its pods keep running"
-                                        .formatted(name(set))))
+                                        .formatted(nameOf(set))))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.storage;
 
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.cli.kube.objects.Quantity;
 import io.arkeeper.core.json.Tree;
@@ -19,7 +20,7 @@ record MemberClaim(Tree object, String wanted, boolean isUsed) {
     private static final String FILE_SYSTEM = "FileSystemResizePending";
 
     String name() {
-        return ClaimTemplates.name(object);
+        return ApiResource.nameOf(object);
     }
 
     ClaimView view() {

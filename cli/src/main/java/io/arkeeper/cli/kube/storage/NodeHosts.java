@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.storage;
 
-import static io.arkeeper.cli.kube.storage.ClaimTemplates.name;
+import static io.arkeeper.cli.kube.api.ApiResource.nameOf;
 
 import io.arkeeper.cli.kube.api.Fields;
 import io.arkeeper.core.InvalidSettings;
@@ -64,14 +64,14 @@ public final class NodeHosts {
 
     private static Optional<Host> find(String text, List<Tree> nodes, List<String> problems) {
         Optional<Tree> found = nodes.stream()
-                .filter(node -> name(node).equals(text))
+                .filter(node -> nameOf(node).equals(text))
                 .findFirst()
                 .or(() -> labelled(text, nodes).stream().findFirst());
         if (found.isEmpty()) {
             problems.add("the cluster has no node '%s'; `kubectl get nodes` lists its nodes".formatted(text));
             return Optional.empty();
         }
-        String node = name(found.get());
+        String node = nameOf(found.get());
         Optional<String> label = label(found.get());
         if (label.isEmpty() || labelled(label.get(), nodes).size() > 1) {
             problems.add(

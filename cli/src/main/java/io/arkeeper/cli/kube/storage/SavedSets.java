@@ -47,7 +47,7 @@ record SavedSets(Cluster cluster, String namespace, String release, HelmRelease 
                         "kind",
                         "Secret",
                         "name",
-                        ClaimTemplates.name(secret),
+                        ApiResource.nameOf(secret),
                         "uid",
                         secret.tree("metadata").requiredText("uid")))
                 .toList();

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.kube.storage;
 
-import static io.arkeeper.cli.kube.storage.ClaimTemplates.name;
+import static io.arkeeper.cli.kube.api.ApiResource.nameOf;
 
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.kube.api.ApiResource;
@@ -56,7 +56,7 @@ final class SetReplacement {
         saved.save(sets);
         Map<String, List<Tree>> owned = new HashMap<>();
         for (Tree set : sets) {
-            owned.put(name(set), releaseClaims(set));
+            owned.put(nameOf(set), releaseClaims(set));
         }
         for (Tree set : sets) {
             delete(set);
@@ -66,7 +66,7 @@ final class SetReplacement {
         }
         for (Tree set : sets.reversed()) {
             Tree created = create(ClaimTemplates.withSizes(set, plan.largerSizes(set)));
-            owned.get(name(set)).forEach(claim -> handOver(claim, set, created));
+            owned.get(nameOf(set)).forEach(claim -> handOver(claim, set, created));
         }
         saved.forget();
     }
@@ -97,13 +97,13 @@ final class SetReplacement {
         List<Tree> owned = ownedClaims(set);
         if (set.tree("spec").tree(POLICY).text("whenDeleted").equals(Optional.of("Delete"))) {
             cluster.patch(path(set), Map.of("spec", Map.of(POLICY, Map.of("whenDeleted", "Retain"))));
-            await("Kubernetes has not noticed the change of StatefulSet " + name(set), () -> {
+            await("Kubernetes has not noticed the change of StatefulSet " + nameOf(set), () -> {
                 Tree now = unchanged(set);
                 return now.tree("status").number("observedGeneration", 0)
                         >= now.tree("metadata").number("generation", 0);
             });
         }
-        await("StatefulSet %s still owns volume claims".formatted(name(set)), () -> {
+        await("StatefulSet %s still owns volume claims".formatted(nameOf(set)), () -> {
             List<Tree> left = ownedClaims(set);
             left.forEach(claim -> unlessConflict(() -> setOwners(claim, otherOwners(claim, set))));
             return left.isEmpty();
@@ -119,7 +119,7 @@ final class SetReplacement {
 
     /** The controller does this only for claims that have a pod. */
     private void handOver(Tree claim, Tree old, Tree created) {
-        cluster.get(ApiResource.CLAIMS.path(namespace, name(claim)))
+        cluster.get(ApiResource.CLAIMS.path(namespace, nameOf(claim)))
                 .filter(now -> uid(now).equals(uid(claim)))
                 .ifPresent(now -> {
                     List<Map<String, Object>> owners = otherOwners(now, created);
@@ -145,13 +145,13 @@ final class SetReplacement {
 
     private void setOwners(Tree claim, List<Map<String, Object>> owners) {
         cluster.patch(
-                ApiResource.CLAIMS.path(namespace, name(claim)),
+                ApiResource.CLAIMS.path(namespace, nameOf(claim)),
                 Map.of("metadata", Map.of("resourceVersion", version(claim), OWNERS, owners)));
     }
 
     /** The precondition fails on any change since the last read, also of the status. */
     private void delete(Tree set) throws InterruptedException {
-        await("StatefulSet %s keeps changing".formatted(name(set)), () -> {
+        await("StatefulSet %s keeps changing".formatted(nameOf(set)), () -> {
             Tree now = unchanged(set);
             return unlessConflict(() -> cluster.delete(
                     path(set),
@@ -169,7 +169,7 @@ final class SetReplacement {
         return read(set)
                 .filter(now -> uid(now).equals(uid(set)) && withoutPolicy(now).equals(withoutPolicy(set)))
                 .orElseThrow(() ->
-                        failure("another program has changed StatefulSet %s in the meantime".formatted(name(set))));
+                        failure("another program has changed StatefulSet %s in the meantime".formatted(nameOf(set))));
     }
 
     private static Map<String, Object> withoutPolicy(Tree set) {
@@ -180,13 +180,13 @@ final class SetReplacement {
 
     private void awaitDeletion(Tree set) throws InterruptedException {
         await(
-                "Kubernetes' garbage collector has not finished deleting StatefulSet " + name(set),
+                "Kubernetes' garbage collector has not finished deleting StatefulSet " + nameOf(set),
                 () -> read(set).filter(SetReplacement::isDeleting).isEmpty());
     }
 
     /** A quota counts the deleted StatefulSet for a moment. Helm 4 does not change fields of other managers. */
     private Tree create(Tree set) throws InterruptedException {
-        await("a quota has no room for StatefulSet " + name(set), () -> {
+        await("a quota has no room for StatefulSet " + nameOf(set), () -> {
             try {
                 cluster.post(ApiResource.STATEFUL_SETS.path(namespace) + "?fieldManager=helm", SavedSets.copy(set));
                 return true;
@@ -201,7 +201,7 @@ final class SetReplacement {
                 .filter(now -> TreeDiff.between(ClaimTemplates.sizes(set), ClaimTemplates.sizes(now))
                         .isEmpty())
                 .orElseThrow(() -> failure(
-                        "StatefulSet %s does not have the sizes that it was created with".formatted(name(set))));
+                        "StatefulSet %s does not have the sizes that it was created with".formatted(nameOf(set))));
     }
 
     private static boolean unlessConflict(Runnable request) {
@@ -231,7 +231,7 @@ final class SetReplacement {
     }
 
     private String path(Tree set) {
-        return ApiResource.STATEFUL_SETS.path(namespace, name(set));
+        return ApiResource.STATEFUL_SETS.path(namespace, nameOf(set));
     }
 
     private static boolean isDeleting(Tree object) {

@@ -42,7 +42,7 @@ public final class VolumeGrowth {
 
     /** The StatefulSets that an interrupted run has deleted and not created again. */
     public List<String> missingSets() {
-        return replacement.missing().stream().map(ClaimTemplates::name).toList();
+        return replacement.missing().stream().map(ApiResource::nameOf).toList();
     }
 
     /** Creates the {@link #missingSets} with their former sizes. */

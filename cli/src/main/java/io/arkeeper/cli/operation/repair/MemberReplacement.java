@@ -209,7 +209,7 @@ public final class MemberReplacement {
     private boolean lacksAClaim() {
         return connection.cluster().get(set.path(connection.namespace())).stream()
                 .flatMap(found -> found.tree("spec").trees("volumeClaimTemplates").stream())
-                .map(template -> ReplaceFacts.name(template) + "-" + pod)
+                .map(template -> ApiResource.nameOf(template) + "-" + pod)
                 .anyMatch(claim -> connection
                         .cluster()
                         .get(ApiResource.CLAIMS.path(connection.namespace(), claim))

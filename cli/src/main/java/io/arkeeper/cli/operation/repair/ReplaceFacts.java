@@ -70,7 +70,7 @@ record ReplaceFacts(Tree set, List<String> addresses, PodPlacement placement, Li
                         ExitCode.NOT_RUNNING, "the StatefulSet %s was deleted".formatted(owner.name())));
         Tree template = set.tree("spec").tree("template");
         Set<String> own = set.tree("spec").trees("volumeClaimTemplates").stream()
-                .map(claim -> name(claim) + "-" + pod)
+                .map(claim -> ApiResource.nameOf(claim) + "-" + pod)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         Stream<String> added = template.tree("spec").trees("volumes").stream()
                 .flatMap(volume -> volume.tree("persistentVolumeClaim").text("claimName").stream());
@@ -78,16 +78,16 @@ record ReplaceFacts(Tree set, List<String> addresses, PodPlacement placement, Li
                 .flatMap(claim -> cluster.get(ApiResource.CLAIMS.path(namespace, claim)).stream())
                 .flatMap(claim -> claim.tree("spec").text("volumeName").stream()
                         .map(bound -> new Volume(
-                                name(claim),
-                                own.contains(name(claim))
-                                        && OF_THE_DATABASE.stream()
-                                                .anyMatch(kind -> name(claim).equals(kind + "-" + pod)),
+                                ApiResource.nameOf(claim),
+                                own.contains(ApiResource.nameOf(claim))
+                                        && OF_THE_DATABASE.stream().anyMatch(kind -> ApiResource.nameOf(claim)
+                                                .equals(kind + "-" + pod)),
                                 claim.tree("metadata").has("deletionTimestamp"),
                                 cluster.get(ApiResource.VOLUMES.clusterPath(bound))
                                         .orElseThrow(() -> new CommandFailure(
                                                 ExitCode.CLUSTER_UNFIT,
                                                 "the volume %s of the claim %s does not exist; run `doctor` to see what to do"
-                                                        .formatted(bound, name(claim)))))))
+                                                        .formatted(bound, ApiResource.nameOf(claim)))))))
                 .toList();
         List<String> addresses = cluster.get(ApiResource.PODS.path(namespace, pod)).stream()
                 .flatMap(found -> found.tree("status").trees("podIPs").stream())
@@ -99,7 +99,7 @@ record ReplaceFacts(Tree set, List<String> addresses, PodPlacement placement, Li
 
     /** If the user may not list the pods of all namespaces, only those of this one count. */
     private static PodPlacement placement(Cluster cluster, String namespace, Tree template, String pod) {
-        Predicate<Tree> isOther = found -> !name(found).equals(pod)
+        Predicate<Tree> isOther = found -> !ApiResource.nameOf(found).equals(pod)
                 || !found.tree("metadata").text("namespace").orElse(namespace).equals(namespace);
         UnfinishedPods pods = new UnfinishedPods(cluster);
         List<Tree> neighbours = pods.in(namespace).stream().filter(isOther).toList();
@@ -121,14 +121,12 @@ record ReplaceFacts(Tree set, List<String> addresses, PodPlacement placement, Li
     }
 
     Optional<Tree> node(String name) {
-        return nodes().stream().filter(node -> name(node).equals(name)).findFirst();
+        return nodes().stream()
+                .filter(node -> ApiResource.nameOf(node).equals(name))
+                .findFirst();
     }
 
     List<Volume> database() {
         return volumes.stream().filter(Volume::holdsDatabase).toList();
-    }
-
-    static String name(Tree object) {
-        return object.tree("metadata").requiredText("name");
     }
 }

@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.repair;
 import io.arkeeper.cli.ensemble.EnsembleHealth;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.KubernetesVersion;
 import io.arkeeper.cli.kube.objects.NodeOutage;
 import io.arkeeper.cli.kube.objects.PodView;
@@ -181,7 +182,7 @@ final class ReplacePlan {
                 .formatted(
                         volume.claim(),
                         hasPlace(List.of(volume)) ? "" : ", because no node that fits can use it",
-                        ReplaceFacts.name(volume.volume()),
+                        ApiResource.nameOf(volume.volume()),
                         isRetained ? "is released and not used again" : "is deleted with all files on it",
                         volume.volume().tree("metadata").tree("annotations").has("pv.kubernetes.io/provisioned-by")
                                 ? ""
@@ -220,7 +221,7 @@ final class ReplacePlan {
                                     pod,
                                     facts.nodes().stream()
                                             .limit(10)
-                                            .map(node -> ReplaceFacts.name(node) + " "
+                                            .map(node -> ApiResource.nameOf(node) + " "
                                                     + obstacle(node).orElseThrow())
                                             .collect(Collectors.joining("; "))));
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.ensemble.Streams;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
@@ -106,7 +107,7 @@ final class StorageCluster implements Cluster {
             return Tree.of(path, Map.of("status", Map.of("allowed", allowed)));
         }
         before.accept("POST " + path);
-        String own = path.replaceFirst("\\?.*", "") + "/" + ClaimTemplates.name(object);
+        String own = path.replaceFirst("\\?.*", "") + "/" + ApiResource.nameOf(object);
         conflictIf(objects.containsKey(own));
         store(own, body);
         wrote("POST", own);

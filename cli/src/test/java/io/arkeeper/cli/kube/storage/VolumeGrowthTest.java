@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.cli.ensemble.Wait;
+import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
 import io.arkeeper.cli.kube.release.HelmRelease;
@@ -114,7 +115,7 @@ final class VolumeGrowthTest {
 
     private void assertGrown() {
         assertThat(cluster.list(CLAIMS))
-                .extracting(claim -> ClaimTemplates.name(claim) + " " + ClaimTemplates.requested(claim))
+                .extracting(claim -> ApiResource.nameOf(claim) + " " + ClaimTemplates.requested(claim))
                 .containsExactly(
                         "datadir-zk-0 3Gi",
                         "datadir-zk-1 3Gi",

@@ -22,9 +22,19 @@ public final class VolumeLayout {
     public static DatabaseFiles of(Path directory, Optional<Path> txnLog) throws IOException {
         DatabaseFiles expected = expected(directory, txnLog);
         if (Files.exists(directory.resolve("member.json")) || (isAny(expected.snapshots()) && isAny(expected.logs()))) {
-            return expected;
+            return txnLog.isEmpty() && expected.logs().equals(expected.snapshots()) ? completed(expected) : expected;
         }
         return DatabaseSearch.on(List.of(directory, txnLog.orElse(directory))).orElse(expected);
+    }
+
+    /** The folders {@code data} and {@code log} together, if {@code half} is in one of them and lacks snapshots or logs. */
+    private static DatabaseFiles completed(DatabaseFiles half) throws IOException {
+        Path named = half.snapshots().toAbsolutePath().normalize();
+        DatabaseFiles both = expected(named.resolve("../..").normalize(), Optional.empty());
+        boolean lacksLogs = named.equals(both.snapshots()) && half.listLogs().isEmpty();
+        boolean lacksSnapshots =
+                named.equals(both.logs()) && half.listSnapshots().isEmpty();
+        return (lacksLogs && isAny(both.logs())) || (lacksSnapshots && isAny(both.snapshots())) ? both : half;
     }
 
     private static DatabaseFiles expected(Path directory, Optional<Path> txnLog) {

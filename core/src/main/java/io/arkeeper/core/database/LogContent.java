@@ -35,10 +35,15 @@ public record LogContent(
 
     /** This log, where another has its zxid. ZooKeeper replays one or both in any order, and truncates only one. */
     public LogContent beside(LogContent other) {
-        String what = "it has %d readable transactions and the same zxid as %s; ".formatted(records(), other.file)
-                + "keep the one that the member wrote last, or its repair, and move the other out of the folder";
+        String what = ("it has %d readable transactions and the same zxid as %s, which has %d; keep the one that the"
+                        + " member wrote last, or its repair, move the other out of the folder, and restart the member")
+                .formatted(readable(), other.file, other.readable());
         Finding finding = new Finding(file, 0, what, Finding.Weight.FATAL);
         return new LogContent(file, start, List.of(), intact().toList(), Optional.empty(), List.of(finding));
+    }
+
+    private long readable() {
+        return intact().mapToLong(ZxidRun::count).sum();
     }
 
     Stream<ZxidRun> intact() {

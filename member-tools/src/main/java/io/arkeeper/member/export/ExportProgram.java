@@ -38,9 +38,10 @@ public final class ExportProgram {
             return state.firstDamage()
                     .filter(_ -> !state.starts() || state.seen() > state.restorable())
                     .map(damage -> ExportLine.DAMAGED.with(
-                            "%s; what follows is missing, because of damage in %s at byte %d (%s). The last transaction that can be seen is %s"
+                            "%s; later writes %s missing, because of damage in %s at byte %d (%s). The last transaction that can be seen is %s"
                                     .formatted(
                                             reach,
+                                            state.seen() > state.restorable() ? "are" : "may be",
                                             damage.file(),
                                             damage.offset(),
                                             damage.what(),

@@ -74,6 +74,14 @@ final class ExportProgramTest {
     }
 
     @Test
+    void damageWithoutALaterTransactionIsNoCertainLoss() throws IOException {
+        Files.copy(copy.logs().resolve("log.100000007"), copy.logs().resolve("log.100000007.bak"));
+
+        assertThat(ExportProgram.export(copy, folder)).startsWith("DAMAGED ").contains("later writes may be missing");
+        assertRestores(12);
+    }
+
+    @Test
     void aLargeSnapshotTakesSeveralFiles() throws Exception {
         SampleDatabase.writeLargeSnapshot(copy, 12);
 

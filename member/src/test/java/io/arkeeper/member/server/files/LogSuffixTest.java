@@ -67,7 +67,7 @@ final class LogSuffixTest {
 
         assertThat(String.join("\n", new DatabaseReport(state).lines()))
                 .contains("DAMAGED  log.100000007.bak ", "6 readable transactions and the same zxid as log.100000007")
-                .contains("keep the one that the member wrote last")
+                .contains("which has 1; keep the one that the member wrote last", "restart the member")
                 .doesNotContain("no transaction");
         assertThat(state.starts()).isFalse();
     }

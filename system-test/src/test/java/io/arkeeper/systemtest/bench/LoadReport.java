@@ -64,7 +64,7 @@ record LoadReport(
                 %s
                 %s
 
-                The TLS figures come from newly started members, whose rate is still rising. The plaintext mix above is faster than
+                The TLS figures come from new servers of all kinds, which still get faster. The plaintext mix above is faster than
                 below, because its members had already run the writes and reads.
 
                 | | plaintext | TLS | ratio of requests | ratio of CPU time |

@@ -74,7 +74,7 @@ public record AptSource(
         fetchIndexes(archive, securityArchives);
         Files.createDirectories(directory);
         deleteIndexes(directory);
-        for (Path file : indexesIn(lists)) {
+        for (Path file : Directories.list(lists, AptSource::isIndex)) {
             Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
     }
@@ -82,16 +82,12 @@ public record AptSource(
     /** Fetches package files that the directory lacks. */
     public void download(Collection<PackageRecord> records) throws IOException {
         Path lists = Files.createDirectories(lists().resolve("partial")).getParent();
-        for (Path file : indexesIn(directory)) {
+        for (Path file : Directories.list(directory, AptSource::isIndex)) {
             Files.copy(file, lists.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
         List<String> arguments = new ArrayList<>(List.of("download"));
         records.forEach(record -> arguments.add(record.name() + "=" + record.version()));
         apt(directory, arguments);
-    }
-
-    private static List<Path> indexesIn(Path folder) throws IOException {
-        return Directories.list(folder).stream().filter(AptSource::isIndex).toList();
     }
 
     private static boolean isIndex(Path file) {
@@ -100,7 +96,7 @@ public record AptSource(
     }
 
     private static void deleteIndexes(Path folder) throws IOException {
-        for (Path file : indexesIn(folder)) {
+        for (Path file : Directories.list(folder, AptSource::isIndex)) {
             Files.delete(file);
         }
     }

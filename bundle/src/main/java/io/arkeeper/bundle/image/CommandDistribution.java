@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The command with the Java it runs on, as one compressed tar: unpack it anywhere and run {@code bin/arkeeper}.
@@ -90,12 +89,9 @@ public final class CommandDistribution {
 
         /** The jars of the distribution. */
         public List<Path> jars() throws IOException {
-            try (Stream<Path> files = Files.list(lib)) {
-                return files.filter(file -> file.toString().endsWith(".jar"))
-                        .filter(file -> !file.getFileName().toString().startsWith(UNPACKED_HELM))
-                        .sorted()
-                        .toList();
-            }
+            return Directories.list(lib, file -> file.toString().endsWith(".jar")).stream()
+                    .filter(file -> !file.getFileName().toString().startsWith(UNPACKED_HELM))
+                    .toList();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.arkeeper.bundle.image;
 
 import io.arkeeper.bundle.BundleFailure;
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,12 +47,8 @@ record MemberDistribution(
         }
         List<Path> own = new ArrayList<>();
         List<Path> other = new ArrayList<>();
-        try (Stream<Path> files = Files.list(lib)) {
-            for (Path jar : files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted()
-                    .toList()) {
-                (jar.getFileName().toString().startsWith("arkeeper-") ? own : other).add(jar);
-            }
+        for (Path jar : Directories.list(lib, file -> file.toString().endsWith(".jar"))) {
+            (jar.getFileName().toString().startsWith("arkeeper-") ? own : other).add(jar);
         }
         List<Path> all = Stream.concat(own.stream(), other.stream()).toList();
         // Java ignores a missing jar on the class path, so an image without the tools would start but could not

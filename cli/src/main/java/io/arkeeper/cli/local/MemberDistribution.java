@@ -1,5 +1,6 @@
 package io.arkeeper.cli.local;
 
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,10 +45,8 @@ public record MemberDistribution(Path home) {
             return false;
         }
         long trained = aotCache().toFile().lastModified();
-        try (Stream<Path> jars = Files.list(home.resolve("lib"))) {
-            return Stream.concat(jars, Stream.of(arguments()))
-                    .allMatch(file -> file.toFile().lastModified() < trained);
-        }
+        return Stream.concat(Directories.list(home.resolve("lib")).stream(), Stream.of(arguments()))
+                .allMatch(file -> file.toFile().lastModified() < trained);
     }
 
     public boolean isBuilt() {

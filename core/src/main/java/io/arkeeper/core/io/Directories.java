@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Operations on whole directories. */
@@ -15,8 +16,12 @@ public final class Directories {
 
     /** The entries of a directory, sorted. */
     public static List<Path> list(Path directory) throws IOException {
+        return list(directory, _ -> true);
+    }
+
+    public static List<Path> list(Path directory, Predicate<Path> wanted) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
+            return entries.filter(wanted).sorted().toList();
         }
     }
 

@@ -54,9 +54,8 @@ final class VolumeFiles {
     /** The files whose names begin so, sorted; none where there is no such directory. */
     static List<Path> list(Path directory, String prefix) {
         try {
-            return Directories.list(directory).stream()
-                    .filter(file -> file.getFileName().toString().startsWith(prefix))
-                    .toList();
+            return Directories.list(
+                    directory, file -> file.getFileName().toString().startsWith(prefix));
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.repair.MemberCopies.Copy;
 import io.arkeeper.core.disk.ExportLine;
+import io.arkeeper.core.io.Directories;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +21,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Saves a copy of earlier data from a member's volume as a backup on this machine.
@@ -75,10 +75,8 @@ public record CopyExport(Ensemble ensemble, Path folder) {
 
     /** Only the owner may read it: it shows all znodes, whatever their ACLs. */
     private void prepareFolder() throws IOException {
-        try (Stream<Path> entries = Files.list(Files.createDirectories(folder))) {
-            if (entries.findAny().isPresent()) {
-                throw new CommandFailure(ExitCode.BAD_INPUT, "%s is not empty; name a new folder".formatted(folder));
-            }
+        if (!Directories.list(Files.createDirectories(folder)).isEmpty()) {
+            throw new CommandFailure(ExitCode.BAD_INPUT, "%s is not empty; name a new folder".formatted(folder));
         }
         Files.createDirectory(
                 folder.resolve("v1"),

@@ -1,5 +1,6 @@
 package io.arkeeper.member.backup.store;
 
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.config.MountedVolume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Entries of a mounted Secret, without the byte order mark and the line end that editors and shells add. */
 public final class SecretText {
@@ -42,10 +42,8 @@ public final class SecretText {
 
     private static Map<String, String> entriesIn(Path directory) throws IOException {
         Map<String, String> entries = new TreeMap<>();
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                entries.put(file.getFileName().toString(), ascii(Files.readAllBytes(file)));
-            }
+        for (Path file : Directories.list(directory, Files::isRegularFile)) {
+            entries.put(file.getFileName().toString(), ascii(Files.readAllBytes(file)));
         }
         return Map.copyOf(entries);
     }

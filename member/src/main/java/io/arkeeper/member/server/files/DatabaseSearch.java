@@ -2,6 +2,7 @@ package io.arkeeper.member.server.files;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Finds the database on the volumes of another chart's server, wherever its {@code dataDir} was. It is for servers that
@@ -112,10 +112,8 @@ public final class DatabaseSearch {
                 }
             }
         } else if (depth > 0 && Files.isReadable(directory)) { // lost+found is not
-            try (Stream<Path> entries = Files.list(directory)) {
-                for (Path entry : entries.filter(DatabaseSearch::isSearched).toList()) {
-                    collect(entry, glob, depth - 1, found);
-                }
+            for (Path entry : Directories.list(directory, DatabaseSearch::isSearched)) {
+                collect(entry, glob, depth - 1, found);
             }
         }
     }

@@ -1,11 +1,11 @@
 package io.arkeeper.member.server.files;
 
+import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds the database in a directory that the user names. */
 public final class VolumeLayout {
@@ -58,10 +58,9 @@ public final class VolumeLayout {
         if (!Files.isDirectory(directory)) {
             return false;
         }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return directory.endsWith(VERSION)
-                    || entries.map(entry -> entry.getFileName().toString())
-                            .anyMatch(name -> name.startsWith("snapshot.") || name.startsWith("log."));
-        }
+        return directory.endsWith(VERSION)
+                || Directories.list(directory).stream()
+                        .map(entry -> entry.getFileName().toString())
+                        .anyMatch(name -> name.startsWith("snapshot.") || name.startsWith("log."));
     }
 }

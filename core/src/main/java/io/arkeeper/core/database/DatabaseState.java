@@ -47,6 +47,13 @@ public record DatabaseState(
                 .state();
     }
 
+    /** This state with further findings, each of which prevents a start. */
+    public DatabaseState refusedFor(List<Finding> more) {
+        List<Finding> all = Stream.concat(findings.stream(), more.stream()).toList();
+        boolean stillStarts = starts && more.isEmpty();
+        return new DatabaseState(snapshots, logs, epochs, restorable, seen, lastAt, lost, stillStarts, all);
+    }
+
     public boolean isEmpty() {
         return snapshots.isEmpty() && logs.isEmpty();
     }

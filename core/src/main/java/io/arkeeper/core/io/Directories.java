@@ -3,6 +3,7 @@ package io.arkeeper.core.io;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,15 @@ public final class Directories {
     public static List<Path> list(Path directory, Predicate<Path> wanted) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(wanted).sorted().toList();
+        }
+    }
+
+    /** None if the directory is missing. One that may not be read is an error. */
+    public static List<Path> listIfPresent(Path directory) throws IOException {
+        try {
+            return list(directory);
+        } catch (NoSuchFileException e) {
+            return List.of();
         }
     }
 

@@ -31,7 +31,7 @@ public final class ExportProgram {
     /** Returns the last line. */
     static String export(DatabaseFiles files, ObjectStore target) {
         try {
-            DatabaseState state = files.read();
+            DatabaseState state = files.check();
             Position end =
                     new CopyExport(files, state, new Archive(target, new Keys(Optional.empty(), List.of()))).write();
             String reach = "the data of the copy up to " + end;

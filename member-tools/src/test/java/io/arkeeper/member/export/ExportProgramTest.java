@@ -82,6 +82,13 @@ final class ExportProgramTest {
     }
 
     @Test
+    void aLogAmongTheSnapshotsIsNamedAsUnread() throws IOException {
+        Files.move(copy.logs().resolve("log.100000007"), copy.snapshots().resolve("log.100000007"));
+
+        assertThat(ExportProgram.export(copy, folder)).startsWith("DAMAGED ").contains("log.100000007", "wrong folder");
+    }
+
+    @Test
     void aLargeSnapshotTakesSeveralFiles() throws Exception {
         SampleDatabase.writeLargeSnapshot(copy, 12);
 

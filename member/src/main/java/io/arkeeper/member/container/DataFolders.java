@@ -1,12 +1,12 @@
 package io.arkeeper.member.container;
 
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.server.files.DatabaseSearch;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,14 +196,7 @@ final class DataFolders {
 
     /** None if the folder is missing. A folder that may not be read is an error, because it may hold data. */
     private static List<Path> files(Path folder) throws IOException {
-        if (Files.isRegularFile(nearest(folder))) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.toList();
-        } catch (NoSuchFileException e) {
-            return List.of();
-        }
+        return Files.isRegularFile(nearest(folder)) ? List.of() : Directories.listIfPresent(folder);
     }
 
     /** The path itself, or the nearest folder above it that the process sees. */

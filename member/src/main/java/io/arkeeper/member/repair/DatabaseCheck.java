@@ -76,6 +76,9 @@ public final class DatabaseCheck {
             txnLog = txnLog.or(() ->
                     Optional.ofNullable(environment.get("ARKEEPER_TXN_LOG")).map(Path::of));
         }
+        if (txnLog.isPresent() && !Files.isDirectory(txnLog.get())) {
+            throw new IllegalArgumentException(txnLog.get() + " is not a directory; name that of the transaction log");
+        }
         if (directories.size() > 1 && txnLog.isPresent()) {
             throw new IllegalArgumentException("--txn-log belongs to one directory, there are %d; check them one by one"
                     .formatted(directories.size()));
@@ -111,7 +114,7 @@ public final class DatabaseCheck {
         boolean sound = true;
         List<Map<String, Object>> all = new ArrayList<>();
         for (int i = 0; i < databases.size(); i++) {
-            DatabaseState state = databases.get(i).read();
+            DatabaseState state = databases.get(i).check();
             sound &= state.isSound();
             DatabaseReport report = new DatabaseReport(state);
             if (json) {

@@ -8,6 +8,7 @@ import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Finding.Weight;
 import io.arkeeper.core.database.LogContent;
 import io.arkeeper.core.database.SnapshotContent;
+import io.arkeeper.core.io.Directories;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +53,23 @@ public record DatabaseFiles(Path snapshots, Path logs) {
             readLogs.add(isSecond ? content.beside(readLogs.getLast()) : content);
         }
         return DatabaseState.of(readSnapshots, readLogs, epochs());
+    }
+
+    /** Like {@link #read}, and with ZooKeeper's refusal of a log among the snapshots, or a snapshot among the logs. */
+    public DatabaseState check() throws IOException {
+        boolean isOne = Files.exists(snapshots) && Files.exists(logs) && Files.isSameFile(snapshots, logs);
+        return isOne
+                ? read()
+                : read().refusedFor(misplaced(snapshots, "log.")).refusedFor(misplaced(logs, "snapshot."));
+    }
+
+    private static List<Finding> misplaced(Path folder, String prefix) throws IOException {
+        String what = "it is in the wrong folder, %s, and was not read; move it back, or elsewhere if it is a copy";
+        return Directories.listIfPresent(folder).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> new Finding(name, 0, what.formatted(folder), Weight.FATAL))
+                .toList();
     }
 
     /** Whether two logs have the same zxid in their names. */
@@ -124,15 +142,11 @@ public record DatabaseFiles(Path snapshots, Path logs) {
 
     static List<Named> list(Path directory, Pattern pattern) throws IOException {
         List<Named> found = new ArrayList<>();
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                Matcher name = pattern.matcher(file.getFileName().toString());
-                if (name.matches()) {
-                    found.add(new Named(file, Long.parseUnsignedLong(name.group(1), 16)));
-                }
+        for (Path file : Directories.listIfPresent(directory)) {
+            Matcher name = pattern.matcher(file.getFileName().toString());
+            if (name.matches()) {
+                found.add(new Named(file, Long.parseUnsignedLong(name.group(1), 16)));
             }
-        } catch (NoSuchFileException e) {
-            return List.of();
         }
         found.sort(Comparator.comparingLong(Named::zxid).thenComparing(Named::file));
         return found;

@@ -53,8 +53,11 @@ public final class DatabaseReport {
     }
 
     private String loss() {
+        if (state.logs().isEmpty()) {
+            return "no log was found, so later writes are unknown (if it is elsewhere, check with --txn-log)";
+        }
         if (state.seen() <= state.restorable()) {
-            return "nothing is lost";
+            return state.starts() ? "nothing is lost" : "later writes may be missing";
         }
         return "later transactions up to %s would be lost, of which %d can be read"
                 .formatted(Zxid.text(state.seen()), state.lost());

@@ -21,32 +21,40 @@ public final class VolumeLayout {
      */
     public static DatabaseFiles of(Path directory, Optional<Path> txnLog) throws IOException {
         DatabaseFiles expected = expected(directory, txnLog);
-        if (Files.exists(directory.resolve("member.json")) || (isAny(expected.snapshots()) && isAny(expected.logs()))) {
+        if (isOfMember(directory) || (isAny(expected.snapshots()) && isAny(expected.logs()))) {
             return txnLog.isEmpty() && expected.logs().equals(expected.snapshots()) ? completed(expected) : expected;
         }
         return DatabaseSearch.on(List.of(directory, txnLog.orElse(directory))).orElse(expected);
     }
 
-    /** The folders {@code data} and {@code log} together, if {@code half} is in one of them and lacks snapshots or logs. */
+    /** The folders {@code data} and {@code log} together, if {@code half} is one of them and no database of its own. */
     private static DatabaseFiles completed(DatabaseFiles half) throws IOException {
-        Path named = half.snapshots().toAbsolutePath().normalize();
-        DatabaseFiles both = expected(named.resolve("../..").normalize(), Optional.empty());
-        boolean lacksLogs = named.equals(both.snapshots()) && half.listLogs().isEmpty();
-        boolean lacksSnapshots =
-                named.equals(both.logs()) && half.listSnapshots().isEmpty();
-        return (lacksLogs && isAny(both.logs())) || (lacksSnapshots && isAny(both.snapshots())) ? both : half;
+        boolean hasBoth = !half.listLogs().isEmpty() && !half.listSnapshots().isEmpty();
+        for (Path named :
+                List.of(half.logs().toAbsolutePath().normalize(), half.logs().toRealPath())) {
+            Path volume = named.resolve("../..").normalize();
+            DatabaseFiles both = expected(volume, Optional.empty());
+            boolean isPart = named.equals(both.snapshots()) || named.equals(both.logs());
+            if (isPart && isAny(both.snapshots()) && isAny(both.logs()) && (!hasBoth || isOfMember(volume))) {
+                return both;
+            }
+        }
+        return half;
+    }
+
+    private static boolean isOfMember(Path volume) {
+        return Files.exists(volume.resolve("member.json"));
     }
 
     private static DatabaseFiles expected(Path directory, Optional<Path> txnLog) {
-        if (Files.isDirectory(directory.resolve("data")) || Files.isDirectory(directory.resolve("log"))) {
-            return new DatabaseFiles(
-                    directory.resolve("data").resolve(VERSION),
-                    txnLog.orElse(directory.resolve("log")).resolve(VERSION));
-        }
-        Path snapshots = Files.isDirectory(directory.resolve(VERSION)) ? directory.resolve(VERSION) : directory;
-        Optional<Path> logs =
-                txnLog.map(named -> Files.isDirectory(named.resolve(VERSION)) ? named.resolve(VERSION) : named);
-        return new DatabaseFiles(snapshots, logs.orElse(snapshots));
+        boolean isVolume = Files.isDirectory(directory.resolve("data")) || Files.isDirectory(directory.resolve("log"));
+        Path snapshots = isVolume ? directory.resolve("data", VERSION) : versioned(directory);
+        Path logs = isVolume ? directory.resolve("log", VERSION) : snapshots;
+        return new DatabaseFiles(snapshots, txnLog.map(VolumeLayout::versioned).orElse(logs));
+    }
+
+    private static Path versioned(Path directory) {
+        return Files.isDirectory(directory.resolve(VERSION)) ? directory.resolve(VERSION) : directory;
     }
 
     /** Whether there is any file of a database. */

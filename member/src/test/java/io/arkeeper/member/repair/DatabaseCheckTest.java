@@ -1,0 +1,114 @@
+package io.arkeeper.member.repair;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.arkeeper.core.MemberExit;
+import io.arkeeper.member.server.files.DatabaseFiles;
+import io.arkeeper.member.server.files.SampleDatabase;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The check says that nothing is lost only about a log that it has read. */
+final class DatabaseCheckTest {
+
+    private static final String WHOLE = "Good up to 0x10000000c";
+    private static final String NO_LOSS = "nothing is lost";
+
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    @TempDir
+    private Path volume;
+
+    @TempDir
+    private Path elsewhere;
+
+    private DatabaseFiles files;
+
+    @BeforeEach
+    void writeVolume() throws IOException {
+        files = SampleDatabase.write(volume);
+        Files.writeString(volume.resolve("member.json"), "{}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log", "log/version-2"})
+    void readsTheNamedLog(String folder) throws IOException {
+        Files.move(volume.resolve("log"), elsewhere.resolve("log"));
+
+        assertThat(check(MemberExit.OK, volume, "--txn-log", elsewhere.resolve(folder)))
+                .contains(WHOLE, NO_LOSS);
+    }
+
+    @Test
+    void refusesALogFolderThatDoesNotExist() {
+        assertThat(check(MemberExit.BAD_CONFIGURATION, volume, "--txn-log", elsewhere.resolve("typo")))
+                .contains("typo is not a directory");
+    }
+
+    @Test
+    void saysThatItFoundNoLog() throws IOException {
+        Files.move(volume.resolve("log"), elsewhere.resolve("log"));
+
+        assertThat(check(MemberExit.OK, volume))
+                .contains("no log was found", "--txn-log")
+                .doesNotContain(NO_LOSS);
+    }
+
+    @Test
+    void findsTheLogBesideALinksTarget() throws IOException {
+        Path link = Files.createSymbolicLink(elsewhere.resolve("link"), volume.resolve("data"));
+
+        assertThat(check(MemberExit.OK, link)).contains(WHOLE);
+    }
+
+    @Test
+    void findsTheSnapshotsBesideALink() throws IOException {
+        Path log = volume.resolve("log");
+        Files.createSymbolicLink(log, Files.move(log, elsewhere.resolve("fast")));
+
+        assertThat(check(MemberExit.OK, log)).contains(WHOLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', data, log.1.bak", "data, data, log.1", "log, data, log.txt", "log, log, snapshot.0"})
+    void reportsAFileInTheWrongFolderAsZooKeeperDoes(String named, String folder, String file) throws IOException {
+        Files.createFile(volume.resolve(folder).resolve("version-2").resolve(file));
+
+        assertThatThrownBy(() -> new FileTxnSnapLog(
+                        volume.resolve("log").toFile(), volume.resolve("data").toFile()))
+                .hasMessageContaining("directory has");
+        assertThat(check(MemberExit.DATABASE_UNREADABLE, volume.resolve(named)))
+                .contains("DAMAGED  " + file, "wrong folder", "a member does not start")
+                .doesNotContain(NO_LOSS);
+    }
+
+    @Test
+    void acceptsOneFolderUnderTwoNames() throws IOException {
+        Files.move(files.logs().resolve("log.100000007"), files.snapshots().resolve("log.100000007"));
+
+        assertThat(check(MemberExit.OK, volume.resolve("data"), "--txn-log", volume.resolve("./data")))
+                .contains(WHOLE, NO_LOSS);
+    }
+
+    private String check(MemberExit expected, Object... arguments) {
+        PrintStream out = new PrintStream(output, true, UTF_8);
+        MemberExit exit = new DatabaseCheck(Map.of(), out, out)
+                .run(Stream.of(arguments).map(Object::toString).toList());
+        assertThat(exit).as(output.toString(UTF_8)).isEqualTo(expected);
+        return output.toString(UTF_8);
+    }
+}

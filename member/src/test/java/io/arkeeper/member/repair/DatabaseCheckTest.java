@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.server.files.DatabaseFiles;
 import io.arkeeper.member.server.files.SampleDatabase;
 import java.io.ByteArrayOutputStream;
@@ -102,6 +103,23 @@ final class DatabaseCheckTest {
 
         assertThat(check(MemberExit.OK, volume.resolve("data"), "--txn-log", volume.resolve("./data")))
                 .contains(WHOLE, NO_LOSS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data, data", "'', ''", "data/data, data/log", "'', log"})
+    void ignoresTheEmptyFoldersOfAVolumeThatWasGivenBack(String snapshots, String logs) throws IOException {
+        Files.createDirectories(elsewhere.resolve("data/version-2"));
+        Files.createDirectories(elsewhere.resolve("log/version-2"));
+        copyFiles(files.snapshots(), elsewhere.resolve(snapshots, "version-2"));
+        copyFiles(files.logs(), elsewhere.resolve(logs, "version-2"));
+
+        assertThat(check(MemberExit.OK, elsewhere)).contains(WHOLE, NO_LOSS);
+    }
+
+    private static void copyFiles(Path from, Path to) throws IOException {
+        for (Path file : Directories.list(from)) {
+            Files.copy(file, Files.createDirectories(to).resolve(file.getFileName()));
+        }
     }
 
     private String check(MemberExit expected, Object... arguments) {

@@ -64,11 +64,12 @@ public record DatabaseFiles(Path snapshots, Path logs) {
     }
 
     private static List<Finding> misplaced(Path folder, String prefix) throws IOException {
-        String what = "it is in the wrong folder, %s, and was not read; move it back, or elsewhere if it is a copy";
+        String what = "it is in the wrong folder, %s, and was not read; move it back, or elsewhere if it is a copy"
+                .formatted(folder);
         return Directories.listIfPresent(folder).stream()
                 .map(file -> file.getFileName().toString())
                 .filter(name -> name.startsWith(prefix))
-                .map(name -> new Finding(name, 0, what.formatted(folder), Weight.FATAL))
+                .map(name -> new Finding(name, 0, what, Weight.FATAL))
                 .toList();
     }
 

@@ -21,25 +21,32 @@ public final class VolumeLayout {
      */
     public static DatabaseFiles of(Path directory, Optional<Path> txnLog) throws IOException {
         DatabaseFiles expected = expected(directory, txnLog);
-        if (isOfMember(directory) || (isAny(expected.snapshots()) && isAny(expected.logs()))) {
-            return txnLog.isEmpty() && expected.logs().equals(expected.snapshots()) ? completed(expected) : expected;
+        boolean isOneFolder = txnLog.isEmpty() && expected.logs().equals(expected.snapshots());
+        if (isOfMember(directory) || isWhole(expected) || (isOneFolder && isAny(expected))) {
+            return isOneFolder ? completed(expected) : expected;
         }
         return DatabaseSearch.on(List.of(directory, txnLog.orElse(directory))).orElse(expected);
     }
 
     /** The folders {@code data} and {@code log} together, if {@code half} is one of them and no database of its own. */
     private static DatabaseFiles completed(DatabaseFiles half) throws IOException {
-        boolean hasBoth = !half.listLogs().isEmpty() && !half.listSnapshots().isEmpty();
         for (Path named :
                 List.of(half.logs().toAbsolutePath().normalize(), half.logs().toRealPath())) {
             Path volume = named.resolve("../..").normalize();
             DatabaseFiles both = expected(volume, Optional.empty());
             boolean isPart = named.equals(both.snapshots()) || named.equals(both.logs());
-            if (isPart && isAny(both.snapshots()) && isAny(both.logs()) && (!hasBoth || isOfMember(volume))) {
+            if (isPart && (isOfMember(volume) || (isWhole(both) && !isWhole(half)))) {
                 return both;
             }
         }
         return half;
+    }
+
+    /** Folders alone prove nothing, because a volume that was given back to its old server keeps the member's. */
+    private static boolean isWhole(DatabaseFiles files) throws IOException {
+        return isAny(files)
+                && !files.listSnapshots().isEmpty()
+                && !files.listLogs().isEmpty();
     }
 
     private static boolean isOfMember(Path volume) {

@@ -108,12 +108,61 @@ final class DatabaseCheckTest {
     @ParameterizedTest
     @CsvSource({"data, data", "'', ''", "data/data, data/log", "'', log"})
     void ignoresTheEmptyFoldersOfAVolumeThatWasGivenBack(String snapshots, String logs) throws IOException {
+        giveBack(snapshots, logs);
+
+        assertThat(check(MemberExit.OK, elsewhere)).contains(WHOLE, NO_LOSS);
+        assertThat(check(MemberExit.OK, elsewhere.resolve("data"))).contains(WHOLE, NO_LOSS);
+        assertThat(check(MemberExit.OK, elsewhere.resolve("log"))).contains(WHOLE, NO_LOSS);
+        assertThat(check(MemberExit.OK, elsewhere, "--txn-log", elsewhere.resolve(".", logs)))
+                .contains(WHOLE, NO_LOSS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data, data", "log, data", "log, log"})
+    void keepsTheRolesOfNamedFolders(String snapshots, String logs) throws IOException {
+        giveBack(snapshots, logs);
+
+        assertThat(check(
+                        MemberExit.DATABASE_UNREADABLE,
+                        elsewhere.resolve("data"),
+                        "--txn-log",
+                        elsewhere.resolve("log")))
+                .contains("wrong folder");
+    }
+
+    @Test
+    void prefersTheNamedLogToOneThatItFinds() throws IOException {
+        giveBack("", "log");
+        Files.writeString(files.logs().resolve("log.100000007"), "this is not a transaction log");
+
+        assertThat(check(MemberExit.DATABASE_UNREADABLE, elsewhere, "--txn-log", files.logs()))
+                .contains("DAMAGED  log.100000007");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data.bak, log", "data, log.bak"})
+    void doesNotGuessThatACopyReplacesAnEmptyFolder(String snapshots, String logs) throws IOException {
+        giveBack(snapshots, logs);
+
+        assertThat(check(MemberExit.BAD_CONFIGURATION, elsewhere)).contains(".bak", "may be a copy");
+        assertThat(check(MemberExit.OK, elsewhere.resolve(snapshots), "--txn-log", elsewhere.resolve(logs)))
+                .contains(WHOLE, NO_LOSS);
+    }
+
+    @Test
+    void findsTheLogBesideAFolderThatLostItsSnapshots() throws IOException {
+        Files.createDirectories(elsewhere.resolve("data/version-2"));
+        copyFiles(files.logs(), elsewhere.resolve("log/version-2"));
+
+        assertThat(check(MemberExit.DATABASE_UNREADABLE, elsewhere.resolve("data")))
+                .contains("log.100000007");
+    }
+
+    private void giveBack(String snapshots, String logs) throws IOException {
         Files.createDirectories(elsewhere.resolve("data/version-2"));
         Files.createDirectories(elsewhere.resolve("log/version-2"));
         copyFiles(files.snapshots(), elsewhere.resolve(snapshots, "version-2"));
         copyFiles(files.logs(), elsewhere.resolve(logs, "version-2"));
-
-        assertThat(check(MemberExit.OK, elsewhere)).contains(WHOLE, NO_LOSS);
     }
 
     private static void copyFiles(Path from, Path to) throws IOException {
@@ -123,6 +172,7 @@ final class DatabaseCheckTest {
     }
 
     private String check(MemberExit expected, Object... arguments) {
+        output.reset();
         PrintStream out = new PrintStream(output, true, UTF_8);
         MemberExit exit = new DatabaseCheck(Map.of(), out, out)
                 .run(Stream.of(arguments).map(Object::toString).toList());

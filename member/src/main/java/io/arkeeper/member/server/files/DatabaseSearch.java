@@ -58,6 +58,10 @@ public final class DatabaseSearch {
         return found;
     }
 
+    static boolean isUsual(Path volume, Path directory) {
+        return USUAL.stream().anyMatch(place -> volume.resolve(place, VERSION).equals(directory));
+    }
+
     /** A directory in a usual place may be left from before {@code dataDir} or {@code dataLogDir} was changed. */
     private static void requireNewest(DatabaseFiles chosen, List<Path> volumes) throws IOException {
         List<Path> others = new ArrayList<>();

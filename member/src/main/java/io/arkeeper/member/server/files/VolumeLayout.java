@@ -21,32 +21,51 @@ public final class VolumeLayout {
      */
     public static DatabaseFiles of(Path directory, Optional<Path> txnLog) throws IOException {
         DatabaseFiles expected = expected(directory, txnLog);
-        boolean isOneFolder = txnLog.isEmpty() && expected.logs().equals(expected.snapshots());
-        if (isOfMember(directory) || isWhole(expected) || (isOneFolder && isAny(expected))) {
-            return isOneFolder ? completed(expected) : expected;
+        Path snapshots = expected.snapshots();
+        Path logs = expected.logs();
+        if (txnLog.isEmpty() && logs.equals(snapshots) && isAny(logs)) {
+            return completed(expected);
         }
-        return DatabaseSearch.on(List.of(directory, txnLog.orElse(directory))).orElse(expected);
+        if (isOfMember(directory) || (isUsed(snapshots) && isUsed(logs))) {
+            return expected;
+        }
+        if (txnLog.isEmpty()) {
+            return search(directory, expected);
+        }
+        return new DatabaseFiles(
+                isUsed(snapshots) ? snapshots : search(directory, expected).snapshots(),
+                isUsed(logs) ? logs : search(txnLog.get(), expected).logs());
     }
 
-    /** The folders {@code data} and {@code log} together, if {@code half} is one of them and no database of its own. */
+    /** Empty folders stay on a volume that was given back to its old server, but also on one that lost its files. */
+    private static DatabaseFiles search(Path volume, DatabaseFiles expected) throws IOException {
+        DatabaseFiles found = DatabaseSearch.on(List.of(volume)).orElse(expected);
+        for (Path folder : List.of(found.snapshots(), found.logs())) {
+            if (hasBothFolders(expected) && !found.equals(expected) && !DatabaseSearch.isUsual(volume, folder)) {
+                throw new IllegalArgumentException(folder + " may be a copy, because the usual folder is empty;"
+                        + " name the server's dataDir, and its dataLogDir with --txn-log");
+            }
+        }
+        return found;
+    }
+
+    /** The whole volume, if {@code half} is its folder {@code data} or {@code log} and no database of its own. */
     private static DatabaseFiles completed(DatabaseFiles half) throws IOException {
+        boolean isWhole = !half.listLogs().isEmpty() && !half.listSnapshots().isEmpty();
         for (Path named :
                 List.of(half.logs().toAbsolutePath().normalize(), half.logs().toRealPath())) {
             Path volume = named.resolve("../..").normalize();
             DatabaseFiles both = expected(volume, Optional.empty());
-            boolean isPart = named.equals(both.snapshots()) || named.equals(both.logs());
-            if (isPart && (isOfMember(volume) || (isWhole(both) && !isWhole(half)))) {
-                return both;
+            boolean isPart = named.equals(both.snapshots()) != named.equals(both.logs());
+            if (isPart && (isOfMember(volume) || (hasBothFolders(both) && !isWhole))) {
+                return of(volume, Optional.empty());
             }
         }
         return half;
     }
 
-    /** Folders alone prove nothing, because a volume that was given back to its old server keeps the member's. */
-    private static boolean isWhole(DatabaseFiles files) throws IOException {
-        return isAny(files)
-                && !files.listSnapshots().isEmpty()
-                && !files.listLogs().isEmpty();
+    private static boolean hasBothFolders(DatabaseFiles files) throws IOException {
+        return isAny(files.snapshots()) && isAny(files.logs());
     }
 
     private static boolean isOfMember(Path volume) {
@@ -70,12 +89,12 @@ public final class VolumeLayout {
     }
 
     private static boolean isAny(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return false;
-        }
-        return directory.endsWith(VERSION)
-                || Directories.list(directory).stream()
-                        .map(entry -> entry.getFileName().toString())
-                        .anyMatch(name -> name.startsWith("snapshot.") || name.startsWith("log."));
+        return (Files.isDirectory(directory) && directory.endsWith(VERSION)) || isUsed(directory);
+    }
+
+    private static boolean isUsed(Path directory) throws IOException {
+        return Files.isDirectory(directory)
+                && Directories.list(directory).stream()
+                        .anyMatch(entry -> entry.getFileName().toString().matches("(snapshot|log)[.].*|acceptedEpoch"));
     }
 }

@@ -158,6 +158,37 @@ final class DatabaseCheckTest {
                 .contains("log.100000007");
     }
 
+    @Test
+    void refusesAnEmptyLogFolderBesideNewerTransactions(@TempDir Path empty) throws IOException {
+        giveBack("data", "log");
+
+        assertThat(check(MemberExit.BAD_CONFIGURATION, elsewhere, "--txn-log", empty))
+                .contains("log/version-2 holds transactions up to 0x10000000c");
+    }
+
+    @Test
+    void refusesAStaleLogInTheUsualFolder() throws IOException {
+        giveBack("data", "datalog");
+        Files.copy(files.logs().resolve("log.100000001"), elsewhere.resolve("log/version-2/log.100000001"));
+
+        assertThat(check(MemberExit.BAD_CONFIGURATION, elsewhere)).contains("datalog/version-2 holds transactions");
+    }
+
+    @Test
+    void acceptsAnUnusualLogFolderThatIsNamed() throws IOException {
+        giveBack("", "txlog");
+
+        assertThat(check(MemberExit.OK, elsewhere, "--txn-log", elsewhere.resolve("txlog")))
+                .contains(WHOLE, NO_LOSS);
+    }
+
+    @Test
+    void ignoresFoldersThatAnEarlierServerLeftInData() throws IOException {
+        Files.createDirectories(volume.resolve("data/log/version-2"));
+
+        assertThat(check(MemberExit.OK, volume.resolve("data"))).contains(WHOLE, NO_LOSS);
+    }
+
     private void giveBack(String snapshots, String logs) throws IOException {
         Files.createDirectories(elsewhere.resolve("data/version-2"));
         Files.createDirectories(elsewhere.resolve("log/version-2"));

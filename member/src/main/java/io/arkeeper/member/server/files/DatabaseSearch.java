@@ -63,7 +63,7 @@ public final class DatabaseSearch {
     }
 
     /** A directory in a usual place may be left from before {@code dataDir} or {@code dataLogDir} was changed. */
-    private static void requireNewest(DatabaseFiles chosen, List<Path> volumes) throws IOException {
+    static void requireNewest(DatabaseFiles chosen, List<Path> volumes) throws IOException {
         List<Path> others = new ArrayList<>();
         for (Path volume : volumes) {
             others.addAll(below(volume, DEPTH));

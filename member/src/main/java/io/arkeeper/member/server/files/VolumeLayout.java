@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the database in a directory that the user names. */
 public final class VolumeLayout {
@@ -26,25 +27,41 @@ public final class VolumeLayout {
         if (txnLog.isEmpty() && logs.equals(snapshots) && isAny(logs)) {
             return completed(expected);
         }
-        if (isOfMember(directory) || (isUsed(snapshots) && isUsed(logs))) {
+        if (isOfMember(directory)) {
             return expected;
         }
-        if (txnLog.isEmpty()) {
-            return search(directory, expected);
+        if (txnLog.isEmpty() && !(isUsed(snapshots) && isUsed(logs))) {
+            DatabaseFiles found = search(directory, expected);
+            return new DatabaseFiles(
+                    refuseCopy(found.snapshots(), directory, expected), refuseCopy(found.logs(), directory, expected));
         }
-        return new DatabaseFiles(
-                isUsed(snapshots) ? snapshots : search(directory, expected).snapshots(),
-                isUsed(logs) ? logs : search(txnLog.get(), expected).logs());
+        Path logVolume = txnLog.orElse(directory);
+        DatabaseFiles chosen = new DatabaseFiles(
+                isUsed(snapshots)
+                        ? snapshots
+                        : refuseCopy(search(directory, expected).snapshots(), directory, expected),
+                txnLog.isPresent() && expected.listLogs().isEmpty()
+                        ? refuseCopy(search(logVolume, expected).logs(), logVolume, expected)
+                        : logs);
+        if (txnLog.isEmpty() || chosen.listLogs().isEmpty()) {
+            DatabaseSearch.requireNewest(
+                    chosen, Stream.of(directory, logVolume).distinct().toList());
+        }
+        return chosen;
+    }
+
+    private static DatabaseFiles search(Path volume, DatabaseFiles expected) throws IOException {
+        return DatabaseSearch.on(List.of(volume)).orElse(expected);
     }
 
     /** Empty folders stay on a volume that was given back to its old server, but also on one that lost its files. */
-    private static DatabaseFiles search(Path volume, DatabaseFiles expected) throws IOException {
-        DatabaseFiles found = DatabaseSearch.on(List.of(volume)).orElse(expected);
-        for (Path folder : List.of(found.snapshots(), found.logs())) {
-            if (hasBothFolders(expected) && !found.equals(expected) && !DatabaseSearch.isUsual(volume, folder)) {
-                throw new IllegalArgumentException(folder + " may be a copy, because the usual folder is empty;"
-                        + " name the server's dataDir, and its dataLogDir with --txn-log");
-            }
+    private static Path refuseCopy(Path found, Path volume, DatabaseFiles expected) throws IOException {
+        if (hasBothFolders(expected)
+                && isUsed(found)
+                && !found.equals(volume)
+                && !DatabaseSearch.isUsual(volume, found)) {
+            throw new IllegalArgumentException(found + " may be a copy, because the usual folder is empty;"
+                    + " name the server's dataDir, and its dataLogDir with --txn-log");
         }
         return found;
     }
@@ -73,7 +90,9 @@ public final class VolumeLayout {
     }
 
     private static DatabaseFiles expected(Path directory, Optional<Path> txnLog) {
-        boolean isVolume = Files.isDirectory(directory.resolve("data")) || Files.isDirectory(directory.resolve("log"));
+        boolean isHalf = isOfMember(directory.resolve("..")) && Files.isDirectory(directory.resolve(VERSION));
+        boolean isVolume = !isHalf
+                && (Files.isDirectory(directory.resolve("data")) || Files.isDirectory(directory.resolve("log")));
         Path snapshots = isVolume ? directory.resolve("data", VERSION) : versioned(directory);
         Path logs = isVolume ? directory.resolve("log", VERSION) : snapshots;
         return new DatabaseFiles(snapshots, txnLog.map(VolumeLayout::versioned).orElse(logs));

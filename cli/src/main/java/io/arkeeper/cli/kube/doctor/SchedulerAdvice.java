@@ -12,6 +12,10 @@ enum SchedulerAdvice {
             "existing pods anti-affinity rules",
             "pods on the free nodes have a required anti-affinity against the members, which antiAffinity cannot change:"
                     + " add a node, or set appLabel=arkeeper if they select app=zookeeper"),
+    WITHOUT_ZONE(
+            "missing required label",
+            "a node lacks the label by which members are spread: for zoneSpread=hard, run"
+                    + " `kubectl label node NODE topology.kubernetes.io/zone=ZONE`, or set zoneSpread=soft"),
     SHARES_NO_NODE(
             "pods? anti-affinity rules",
             "there are fewer usable nodes than members: add or uncordon a node, or set antiAffinity=soft"),

@@ -115,6 +115,14 @@ public record Requirements(
         return Math.max(servers, observers);
     }
 
+    /** The scheduler puts no member on a node that lacks one of these labels, such as the zone for {@code zoneSpread=hard}. */
+    List<String> spreadLabels() {
+        return podSpec.trees("topologySpreadConstraints").stream()
+                .filter(rule -> rule.text("whenUnsatisfiable").equals(Optional.of("DoNotSchedule")))
+                .flatMap(rule -> rule.text("topologyKey").stream())
+                .toList();
+    }
+
     /** The names of the pods. */
     public List<String> pods() {
         List<String> pods = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sentences as schedulers of Kubernetes 1.27 to 1.36 make them. */
 final class SchedulerAdviceTest {
@@ -25,5 +26,13 @@ final class SchedulerAdviceTest {
     void saysWhatToDo(String reasons, String advice) {
         assertThat(SchedulerAdvice.on("0/3 nodes are available: " + reasons + "."))
                 .startsWith(advice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", 2 node(s) didn't match pod anti-affinity rules"})
+    void aNodeWithoutItsZone_needsTheLabel(String otherNodes) {
+        assertThat(SchedulerAdvice.on("0/3 nodes are available: 1 node(s) didn't match pod topology spread constraints"
+                        + " (missing required label)" + otherNodes + "."))
+                .contains("kubectl label node NODE topology.kubernetes.io/zone=ZONE");
     }
 }

@@ -63,6 +63,26 @@ final class NodesCheckTest {
     }
 
     @Test
+    void aHardSpread_needsItsLabelOnTheNodes() {
+        assertThat(spreadBy("topology.kubernetes.io/zone", "DoNotSchedule"))
+                .isInstanceOf(Fail.class)
+                .extracting(Check::sentence)
+                .asString()
+                .startsWith("0 of 3 nodes can take members (node1 has no label topology.kubernetes.io/zone,");
+        assertThat(spreadBy("topology.kubernetes.io/zone", "ScheduleAnyway")).isInstanceOf(Ok.class);
+        assertThat(spreadBy("disk", "DoNotSchedule")).isInstanceOf(Ok.class);
+    }
+
+    private static Check spreadBy(String label, String whenUnsatisfiable) {
+        return check(
+                "nodes",
+                new Facts(),
+                "      containers:",
+                "      topologySpreadConstraints: [{maxSkew: 1, topologyKey: %s, whenUnsatisfiable: %s}]\n      containers:"
+                        .formatted(label, whenUnsatisfiable));
+    }
+
+    @Test
     void tooLittleMemory() {
         Facts facts = new Facts();
         facts.nodes = Optional.of(List.of(node(1), node(2), node(3, true, false, List.of(), "0.1", "6Gi")));

@@ -182,6 +182,11 @@ final class UsageTest {
                                 error: this command is from a bundle, which has the member program only in its image, so no member can run here; use ./arkeeper of a checkout, or 'arkeeper install zk' on a \
                                 cluster
                                 """));
+        Run check = Run.of(distribution, "member", "check", state.toString());
+        assertThat(check.exitCode()).isEqualTo(ExitCode.CANNOT_RUN_HERE);
+        assertThat(check.err())
+                .contains("'kubectl exec POD -- zkJava.sh io.arkeeper.member.Main check [DIR]'")
+                .doesNotContain("make build");
     }
 
     @Test

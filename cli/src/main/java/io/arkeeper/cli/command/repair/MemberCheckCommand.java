@@ -3,6 +3,7 @@ package io.arkeeper.cli.command.repair;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.command.OutputOption;
 import io.arkeeper.cli.ensemble.Streams;
+import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.operation.repair.DatabaseCheck;
@@ -24,8 +25,8 @@ import picocli.CommandLine.Spec;
             "Read all snapshots and transaction logs, and report which file is damaged at which byte.",
             "",
             "Reports up to which transaction the data is good, and what would be lost. Changes nothing, and needs"
-                    + " little memory even for large data. In a pod: kubectl exec POD -- zkJava.sh"
-                    + " io.arkeeper.member.Main check",
+                    + " little memory even for large data. Needs a checkout; with a bundle, run it in a pod: kubectl exec POD --"
+                    + " zkJava.sh io.arkeeper.member.Main check [DIR]",
         },
         exitCodeList = {
             "0:no damage; files that an interruption left incomplete are not damaged",
@@ -61,6 +62,12 @@ final class MemberCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (cli.installation().fromBundle()) {
+            throw new CommandFailure(
+                    ExitCode.CANNOT_RUN_HERE,
+                    "this command is from a bundle, which has the member program only in its image; check the files in a pod with"
+                            + " 'kubectl exec POD -- zkJava.sh io.arkeeper.member.Main check [DIR]', or use ./arkeeper of a checkout");
+        }
         Streams report = new Streams(
                 Optional.empty(),
                 new TextOutput(spec.commandLine().getOut()),

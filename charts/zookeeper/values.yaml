@@ -458,8 +458,8 @@ probeInitialDelaySeconds: 60
 probeTimeoutSeconds: 5
 
 startupProbe:
-  # -- Whether liveness and readiness probes wait for a startup probe instead of a fixed delay. A member can become ready
-  # up to a second later with it.
+  # -- Whether liveness and readiness probes wait for a startup probe. The liveness probe still waits for
+  # `probeInitialDelaySeconds` too. A member can become ready up to a second later with it.
   enabled: false
   # -- Seconds between two startup probes.
   # Accepts: 1 to 3600

@@ -136,7 +136,7 @@ final class DisksIT {
                             "the database cannot be read: %s at byte 16: a record's checksum does not match, and"
                                     .formatted(log))
                     .hasMessageContaining(
-                            "nothing was changed. While the other members serve, it heals by itself unless healing is off; otherwise run 'arkeeper member resync'")
+                            "nothing was changed. While the other members serve, it normally heals by itself; if 'arkeeper doctor' says that it does not, run 'arkeeper member resync'")
                     .extracting(MemberFailure::code)
                     .isEqualTo(MemberExit.DATABASE_UNREADABLE);
         }

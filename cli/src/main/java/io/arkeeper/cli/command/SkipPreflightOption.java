@@ -7,6 +7,7 @@ public final class SkipPreflightOption {
 
     @Option(
             names = "--skip-preflight",
-            description = "Stop pods even if an admission policy denies their successors in a dry run.")
+            description =
+                    "Stop pods even if a check says that their successors cannot start, for example because an admission policy denies them.")
     public boolean given;
 }

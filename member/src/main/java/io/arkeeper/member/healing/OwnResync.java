@@ -60,7 +60,11 @@ public final class OwnResync {
                 .filter(found -> found.kind() == Finding.Kind.STRAY_FILE)
                 .isPresent();
         OwnRepair repair = new OwnRepair(
-                RepairKind.DAMAGED_AT_START, "its files allowed no start: " + damage, Map.of(), !hasStrayFile, false);
+                RepairKind.DAMAGED_AT_START,
+                "it could not start from its files: " + damage,
+                Map.of(),
+                !hasStrayFile,
+                false);
         while (!context.stop().isGiven()) {
             try {
                 SelfResync decision = ask();
@@ -133,7 +137,7 @@ public final class OwnResync {
             disk.orders().give(new DiskOrder.Resync(order.id(), Instant.now(), Optional.of(repair.confirmed())));
             healing.record(
                     repair.kind(),
-                    "it moved its data aside and takes a full copy from the leader, because " + repair.reason());
+                    "it moved its data aside to take a full copy from the leader, because " + repair.reason());
         }
         disk.repair().resync(context.self(), repair.isDisposable());
     }

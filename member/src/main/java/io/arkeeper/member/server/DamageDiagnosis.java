@@ -54,7 +54,7 @@ final class DamageDiagnosis {
                                 files.snapshots(),
                                 files.logs(),
                                 refused.isPresent()
-                                        ? "it heals by itself unless healing is off; otherwise run "
+                                        ? "it normally heals by itself; if 'arkeeper doctor' says that it does not, run "
                                         : "run ",
                                 withoutOthers(refused)),
                 refused.<Exception>map(DamagedDatabase::new).orElse(failure)));

@@ -20,8 +20,6 @@ import java.util.stream.Stream;
  */
 public record HealingChecks(String release, Map<String, MemberReport> members) {
 
-    private static final String CHECK_THE_DISK = "check the disk and the memory of its node";
-
     List<Finding> findings(EnsembleHealth health) {
         return Stream.concat(
                         Stream.of(groups(), volumes(health)).flatMap(Optional::stream),
@@ -134,17 +132,17 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
                                 "%s: its disk is suspect, because it needed %s within a week. It makes no further repair for now."
                                         .formatted(
                                                 pod, Plural.of(report.repairs().size(), "repair")),
-                                CHECK_THE_DISK
-                                        + "; for a new volume, delete its volume claims and then its pod while the others serve"))
+                                "check the disk and the memory of its node; for a new volume, delete its volume claims and then its pod while the others serve"))
                 .filter(_ -> report.suspect());
     }
 
-    private static Optional<Finding> repaired(String pod, HealingReport report) {
+    private Optional<Finding> repaired(String pod, HealingReport report) {
         return report.repairs().reversed().stream()
                 .findFirst()
                 .map(last -> FindingCode.MEMBER_REPAIRED.foundAt(
                         pod,
                         "%s repaired itself at %s: %s.".formatted(pod, last.at(), last.reason()),
-                        CHECK_THE_DISK + "; this finding ends a week after the repair"));
+                        "check the disk and the memory of the node on which it ran then. The ensemble has all data, so restore nothing; `arkeeper member copies %s` lists any files that it has moved aside. This finding ends a week after the repair"
+                                .formatted(release)));
     }
 }

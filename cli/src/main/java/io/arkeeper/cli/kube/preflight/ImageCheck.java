@@ -11,6 +11,7 @@ import java.util.List;
 final class ImageCheck {
 
     private static final String SUBJECT = "image";
+    private static final String IF_NODES_PULL = "go on if the nodes can pull it, and otherwise load it onto them first";
     private static final String UNLISTED =
             "a node lists only its largest images; `crictl images` on the node shows all";
 
@@ -52,7 +53,7 @@ final class ImageCheck {
         Check check = facts.inRegistry()
                 .map(answer -> pulled(sentence, answer))
                 .orElseGet(() -> new Warn(
-                        SUBJECT, sentence + ", which cannot be checked from here; or load it onto the nodes first"));
+                        SUBJECT, "%s, which cannot be checked from here; %s".formatted(sentence, IF_NODES_PULL)));
         return check instanceof Fail && mayBePresent
                 ? new Warn(SUBJECT, "%s; or it is on the nodes already: %s".formatted(check.sentence(), UNLISTED))
                 : check;
@@ -103,8 +104,8 @@ final class ImageCheck {
             case ImageAnswer.Unknown unknown ->
                 new Warn(
                         SUBJECT,
-                        "%s, which cannot be checked from here: %s; or load it onto the nodes first"
-                                .formatted(sentence, unknown.why()));
+                        "%s, which cannot be checked from here: %s; %s"
+                                .formatted(sentence, unknown.why(), IF_NODES_PULL));
         };
     }
 }

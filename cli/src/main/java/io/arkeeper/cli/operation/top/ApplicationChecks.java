@@ -58,7 +58,7 @@ record ApplicationChecks(
                                                         cause.getValue().size(), "the application", "the applications"),
                                                 String.join(", ", cause.getValue()),
                                                 cause.getKey()),
-                                "wait until the upgrade has ended and all members serve; a changed ConfigMap can take two minutes to reach a pod"));
+                                "wait until all members serve, for example after an upgrade or a drain; a changed ConfigMap can take two minutes to reach a pod"));
     }
 
     /** A new application has no znodes yet, and one that logs in by a certificate or Kerberos has connections. */

@@ -20,7 +20,7 @@ final class ImageCheckTest {
                 .isEqualTo(new Warn(
                         "image",
                         "arkeeper/zookeeper:2 will be pulled on node1, node2, node3 from docker.io, which cannot be checked"
-                                + " from here; or load it onto the nodes first"));
+                                + " from here; go on if the nodes can pull it, and otherwise load it onto them first"));
         assertThat(check("image", facts, "zookeeper:1\n", "zookeeper:2\n", "IfNotPresent", "Never"))
                 .isEqualTo(
                         new Fail(
@@ -68,8 +68,8 @@ final class ImageCheckTest {
                 .isEqualTo(new Warn(
                         "image",
                         pulled
-                                + ", which cannot be checked from here: it did not answer within 2 s; or load"
-                                + " it onto the nodes first"));
+                                + ", which cannot be checked from here: it did not answer within 2 s; go on if"
+                                + " the nodes can pull it, and otherwise load it onto them first"));
     }
 
     @Test

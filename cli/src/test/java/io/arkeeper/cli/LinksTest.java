@@ -27,7 +27,7 @@ final class LinksTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.+)$");
 
-    private static List<Path> pages() throws IOException {
+    static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>(List.of(CHECKOUT.resolve("charts/zookeeper/README.md")));
         for (Path directory : List.of(CHECKOUT, CHECKOUT.resolve("docs"), CHECKOUT.resolve("docs/design"))) {
             try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*.md")) {
@@ -93,7 +93,7 @@ final class LinksTest {
         return anchors;
     }
 
-    private static String withoutCodeBlocks(Path page) throws IOException {
+    static String withoutCodeBlocks(Path page) throws IOException {
         return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
     }
 

@@ -33,7 +33,7 @@ final class HealingBench {
             DamagedServers servers = new DamagedServers(contender, home, work);
             String name = contender == Contender.PLAIN ? "plain ZooKeeper" : "members";
             hidden.add(row(
-                    "%s, %d values that changed before their checksum".formatted(name, faults / HIDDEN_ONCE_IN),
+                    "%s, %d wrong values with a valid checksum".formatted(name, faults / HIDDEN_ONCE_IN),
                     count(
                             servers,
                             faults / HIDDEN_ONCE_IN,
@@ -42,8 +42,9 @@ final class HealingBench {
         }
         return """
                 Three servers with a history of three epochs are killed, and start together after one seeded fault in the files of one: a flipped
-                bit, a page of zeros, a cut or a deletion, in the snapshot, a log or an epoch that its start reads. All have logged each write. A
-                server counts as down after %d s, or in a crash loop. Its data are read as soon as it serves. No volume can reveal the faults of the last two rows.
+                bit, a page of zeros, a cut or a deletion, in the snapshot, a log or an epoch that its start reads. Before the fault, all three have logged every write. A
+                server counts as down after %d s, or in a crash loop. Its data are read as soon as it serves.
+                In the last two rows, a znode's value is wrong but its checksum is valid, so no check of the files can find it.
 
                 | | right data without a person | a server stays down | wrong data served |
                 |---|---|---|---|

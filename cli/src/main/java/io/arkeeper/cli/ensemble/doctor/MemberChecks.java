@@ -23,7 +23,10 @@ public final class MemberChecks {
 
     private MemberChecks() {}
 
-    /** @param members their reports by pod */
+    /**
+     * @param release the arguments that select the ensemble in a command, such as {@code myzk -n zk}
+     * @param members their reports by pod
+     */
     public static List<Finding> of(
             String release,
             Map<String, MemberReport> members,

@@ -56,7 +56,7 @@ public final class Doctor {
             doctor.pods();
             doctor.quorum();
             doctor.findings.addAll(
-                    MemberChecks.of(snapshot.name(), snapshot.members(), snapshot.health(), snapshot.change()));
+                    MemberChecks.of(doctor.advice.release(), snapshot.members(), snapshot.health(), snapshot.change()));
             doctor.restarts();
             doctor.placement();
             doctor.changes();

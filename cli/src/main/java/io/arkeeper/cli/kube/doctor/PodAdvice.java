@@ -35,6 +35,11 @@ final class PodAdvice {
         this.snapshot = snapshot;
     }
 
+    /** Selects the release in a command. Without the namespace, a repair could go to another ensemble of that name. */
+    String release() {
+        return "%s -n %s".formatted(snapshot.name(), snapshot.namespace());
+    }
+
     /** Empty if there is nothing to do. */
     Optional<String> about(PodCondition condition) {
         return switch (condition) {
@@ -54,7 +59,7 @@ final class PodAdvice {
                         : Optional.of("wait a few seconds");
             case NotServing notServing ->
                 Optional.of(new MemberAdvice(
-                                snapshot.name(),
+                                release(),
                                 notServing.pod(),
                                 "`kubectl -n %s logs %s`".formatted(snapshot.namespace(), notServing.pod()))
                         .about(notServing.cause()));

@@ -240,7 +240,7 @@ final class DoctorTest {
                                 "myzk-zookeeper-0: %s.".formatted(reason),
                                 "its volume holds the data of another ensemble, which is not mixed with this one's: if"
                                         + " the one that serves is the right one, `arkeeper member resync"
-                                        + " myzk-zookeeper-0 myzk` moves that data aside and syncs it from the leader;"
+                                        + " myzk-zookeeper-0 myzk -n prod` moves that data aside and syncs it from the leader;"
                                         + " if not, bring the volumes of the other one back"),
                         new Said(
                                 "The volumes belong to different ensembles: myzk-zookeeper-1, myzk-zookeeper-2 of"

@@ -75,8 +75,8 @@ final class PodAdviceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            DATA_LOST           | too many disks are lost for a quorum: bring back one that holds data; if there is none, `arkeeper recover myzk` shows what each disk holds, asks, and forms the ensemble again from the best
-            DATABASE_UNREADABLE | while the others have quorum, `arkeeper member resync myzk-zookeeper-0 myzk` syncs it from the leader; without quorum see `arkeeper recover`
+            DATA_LOST           | too many disks are lost for a quorum: bring back one that holds data; if there is none, `arkeeper recover myzk -n prod` shows what each disk holds, asks, and forms the ensemble again from the best
+            DATABASE_UNREADABLE | while the others have quorum, `arkeeper member resync myzk-zookeeper-0 myzk -n prod` syncs it from the leader; without quorum see `arkeeper recover`
             DISK_FULL           | make the volume larger, or free space on it: the member continues by itself as soon as there is some
             """)
     void whatMembersSayOfTheirDisksIsFixedByCommands(Cause cause, String advice) {
@@ -86,9 +86,9 @@ final class PodAdviceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             WAITING_FOR_SPACE | make the volume larger, or free space on it: the member continues by itself as soon as there is some
-            BROKEN            | while the others have quorum, `arkeeper member resync myzk-zookeeper-0 myzk` syncs it from the leader; without quorum see `arkeeper recover`
-            RUNNING           | do what its message says, and fix the members that do not answer; `arkeeper recover myzk` shows what each volume holds, and asks before it changes anything
-            ASKING_PEERS      | do what its message says, and fix the members that do not answer; `arkeeper recover myzk` shows what each volume holds, and asks before it changes anything
+            BROKEN            | while the others have quorum, `arkeeper member resync myzk-zookeeper-0 myzk -n prod` syncs it from the leader; without quorum see `arkeeper recover`
+            RUNNING           | do what its message says, and fix the members that do not answer; `arkeeper recover myzk -n prod` shows what each volume holds, and asks before it changes anything
+            ASKING_PEERS      | do what its message says, and fix the members that do not answer; `arkeeper recover myzk -n prod` shows what each volume holds, and asks before it changes anything
             """)
     void theCauseOfAMemberThatReportsNoneFollowsFromItsState(String state, String advice) {
         assertThat(advice(MemberReports.read("""

@@ -47,7 +47,7 @@ final class DamageDiagnosis {
                 MemberExit.DATABASE_UNREADABLE,
                 ("the database cannot be read: %s. Snapshots are in %s, transaction logs in %s, nothing was changed."
                                 + " While the other members serve, %s'arkeeper member resync'."
-                                + " If none does, %s; 'arkeeper member check' lists all damage")
+                                + " If none does, %s; 'zkJava.sh io.arkeeper.member.Main check' in its pod, or './arkeeper member check' in a checkout, lists all damage")
                         .formatted(
                                 refused.map(state -> new DatabaseReport(state).obstacle(files))
                                         .orElseGet(() -> rootMessage(failure)),

@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
             "Read all snapshots and transaction logs, and report which file is damaged at which byte.",
             "",
             "Reports up to which transaction the data is good, and what would be lost. Changes nothing, and needs"
-                    + " little memory even for large data. Needs a checkout; with a bundle, run it in a pod: kubectl exec POD --"
-                    + " zkJava.sh io.arkeeper.member.Main check [DIR]",
+                    + " little memory even for large data. Needs a checkout; with a bundle, run it in a pod:",
+            "  kubectl exec POD -- zkJava.sh io.arkeeper.member.Main check [DIR]",
         },
         exitCodeList = {
             "0:no damage; files that an interruption left incomplete are not damaged",

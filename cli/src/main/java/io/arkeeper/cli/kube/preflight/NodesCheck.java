@@ -31,17 +31,18 @@ final class NodesCheck {
             return new Ok(SUBJECT, sentence);
         }
         if (usable.isEmpty()) {
-            return new Fail(SUBJECT, sentence + "; make a node available");
+            return new Fail(SUBJECT, sentence + "; correct those nodes, or add one");
         }
         return needs.oneNodeEach()
                 ? new Fail(
                         SUBJECT,
-                        "%s, %s=%d with antiAffinity=hard need %d; add nodes or set antiAffinity=soft"
+                        "%s, %s=%d with antiAffinity=hard need %d; %sadd nodes or set antiAffinity=soft"
                                 .formatted(
                                         sentence,
                                         needs.observers() > needs.servers() ? "observers" : "servers",
                                         needs.nodes(),
-                                        needs.nodes()))
+                                        needs.nodes(),
+                                        others.isEmpty() ? "" : "correct those nodes, "))
                 : new Warn(
                         SUBJECT,
                         "%s, so members share nodes; the loss of one node may cost the majority".formatted(sentence));

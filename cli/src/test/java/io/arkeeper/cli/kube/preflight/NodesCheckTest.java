@@ -30,7 +30,7 @@ final class NodesCheckTest {
                 .isEqualTo(new Fail(
                         "nodes",
                         "1 of 4 nodes can take members (node2 is cordoned, node3 is not ready, node4 has the taint"
-                                + " dedicated), servers=3 with antiAffinity=hard need 3; add nodes or set"
+                                + " dedicated), servers=3 with antiAffinity=hard need 3; correct those nodes, add nodes or set"
                                 + " antiAffinity=soft"));
         assertThat(check("nodes", facts, "requiredDuring", "preferredDuring"))
                 .isInstanceOf(Warn.class)

@@ -239,7 +239,7 @@ final class CarelessClientsTest {
         withTls(inDays(-1), Optional.of("any sentence"), List.of(), List.of());
 
         assertThat(run("doctor"))
-                .contains("[critical certificate-expired]", "`arkeeper upgrade myzk`")
+                .contains("[critical certificate-expired]", "`arkeeper upgrade myzk -n prod`")
                 .doesNotContain("[warning certificate]");
         assertThat(run("status", "-k")).contains("Certificates expired on 2026-11-22.");
     }

@@ -127,7 +127,11 @@ final class SoundVolumesST {
             assertThat(ensemble.log(pod)).contains("replaced its snapshots and logs with one snapshot");
             alone.kill(List.of(0));
             SmallVolumes.free(volume);
-            kept.add("compacted", volume, znodes);
+            if (commit.equals(V0_3_0)) { // its compaction leaves no note that the snapshot needs no log
+                kept.addWithoutLog("compacted", volume, znodes);
+            } else {
+                kept.add("compacted", volume, znodes);
+            }
 
             alone.start(List.of(0));
             create(ensemble.clients(), "/after");

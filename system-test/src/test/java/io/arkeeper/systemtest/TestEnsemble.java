@@ -448,11 +448,16 @@ public final class TestEnsemble implements AutoCloseable {
                 .findFirst());
     }
 
-    /** Kills the leader, and waits until another leads and all serve. */
+    /**
+     * Kills the leader, and waits until another leads and all serve. It starts again only after the election, which it could
+     * otherwise win or help with.
+     */
     void loseLeader() {
         String leader = leader();
-        pods.kill(leader);
+        pods.kill(leader, false);
         leaderOtherThan(leader);
+        awaitEnd(leader);
+        pods.start(leader);
         awaitReady();
     }
 

@@ -70,8 +70,13 @@ public final class TestPods implements AutoCloseable {
 
     /** SIGKILL, as at a crash or from the kernel's OOM killer. */
     public void kill(String pod) {
+        kill(pod, automaticRestarts);
+    }
+
+    /** @param restarts whether the pod starts again by itself, or waits for {@link #start(String)} */
+    void kill(String pod, boolean restarts) {
         status(pod).process().ifPresent(process -> {
-            if (!automaticRestarts) {
+            if (!restarts) {
                 pause(pod); // so that it never handles the SIGTERM of the stop
                 ensemble.stop(pod);
             }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,6 +38,15 @@ public record ZnodeDump(SortedMap<String, Znode> znodes) {
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptionsInstanceOf(KeeperException.class)
                 .until(() -> read(server), _ -> true);
+    }
+
+    /** Empty if the server does not serve, or stops meanwhile. */
+    public static Optional<ZnodeDump> ifServing(String server) throws Exception {
+        try {
+            return Optional.of(read(server));
+        } catch (KeeperException _) {
+            return Optional.empty();
+        }
     }
 
     private static ZnodeDump read(String server) throws Exception {

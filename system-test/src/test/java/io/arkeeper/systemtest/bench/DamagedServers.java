@@ -95,8 +95,8 @@ final class DamagedServers {
         }
     }
 
-    /** A server that exits is started again, as Kubernetes does. */
-    private Outcome watch() throws IOException {
+    /** A server that exits is started again, as Kubernetes does. A member can exit to heal while its data are read. */
+    private Outcome watch() throws Exception {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         Set<Integer> right = new TreeSet<>();
         while (right.size() < Ensemble.SERVERS) {
@@ -106,7 +106,11 @@ final class DamagedServers {
                 } else if (!right.contains(ordinal)
                         && servers.get(ordinal).srvr().contains("Mode:")) {
                     long began = System.nanoTime();
-                    if (!ZnodeDump.of(clients(ordinal)).equals(expected)) {
+                    Optional<ZnodeDump> served = ZnodeDump.ifServing(clients(ordinal));
+                    if (served.isEmpty()) {
+                        continue;
+                    }
+                    if (!served.get().equals(expected)) {
                         return Outcome.WRONG;
                     }
                     deadline += System.nanoTime() - began; // no other server was restarted or asked meanwhile

@@ -40,11 +40,11 @@ public record ZnodeDump(SortedMap<String, Znode> znodes) {
                 .until(() -> read(server), _ -> true);
     }
 
-    /** Empty if the server does not serve, or stops meanwhile. */
+    /** Empty if the server does not serve, or stops meanwhile. Other errors can mean wrong data, and are thrown. */
     public static Optional<ZnodeDump> ifServing(String server) throws Exception {
         try {
             return Optional.of(read(server));
-        } catch (KeeperException _) {
+        } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException _) {
             return Optional.empty();
         }
     }

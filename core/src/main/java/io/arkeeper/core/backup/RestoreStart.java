@@ -5,6 +5,7 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.forming.PeerStatement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,9 @@ import java.util.Set;
  * voters that may still have the old data are no majority, and the others once it serves.
  */
 public final class RestoreStart {
+
+    /** The command orders the source within seconds after the others. */
+    public static final Duration ORDER_LIFETIME = Duration.ofMinutes(5);
 
     private RestoreStart() {}
 
@@ -47,6 +51,18 @@ public final class RestoreStart {
                 ? Verdict.yes("the restored ensemble serves")
                 : Verdict.no(
                         "waits until the member with the restored data serves; if its volume is lost, run 'arkeeper restore' again");
+    }
+
+    /**
+     * Whether the command ended before it ordered the source. A source that does not serve may have begun, and would wait for
+     * ever if the others forgot their orders.
+     *
+     * @param peers all other members of the ensemble
+     */
+    public static boolean hasExpired(RestoreOrder order, Duration waited, Map<MemberId, PeerStatement> peers) {
+        PeerStatement source = peers.get(order.source());
+        return waited.compareTo(ORDER_LIFETIME) >= 0
+                && (source == null || (source.serves() && !belongsTo(order.ensemble(), source)));
     }
 
     public static boolean belongsTo(EnsembleId ensemble, PeerStatement peer) {

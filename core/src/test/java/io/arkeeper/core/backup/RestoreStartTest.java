@@ -7,6 +7,7 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.forming.PeerStatement;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,5 +51,24 @@ final class RestoreStartTest {
         assertThat(RestoreStart.ofOther(RESTORED, Map.of(new MemberId(1), peer(first)))
                         .yes())
                 .isEqualTo(starts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "old serves, 300, true",
+        "old serves, 299, false",
+        "scaled away, 300, true",
+        "old, 86400, false",
+        "down, 86400, false",
+        "restored serves, 86400, false"
+    })
+    void anOrderExpires_onlyIfItsSourceCannotHaveBegun(String source, int seconds, boolean expires) {
+        RestoreOrder order =
+                new RestoreOrder(RESTORED, new MemberId(3), 4097, Set.of(new MemberId(1), new MemberId(2)));
+        Map<MemberId, PeerStatement> peers = source.equals("scaled away")
+                ? Map.of(new MemberId(2), peer("old serves"))
+                : Map.of(new MemberId(2), peer("old serves"), new MemberId(3), peer(source));
+        assertThat(RestoreStart.hasExpired(order, Duration.ofSeconds(seconds), peers))
+                .isEqualTo(expires);
     }
 }

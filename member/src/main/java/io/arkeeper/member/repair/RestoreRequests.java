@@ -2,9 +2,11 @@ package io.arkeeper.member.repair;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.HostAndPort;
+import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.backup.RestoreOrder;
 import io.arkeeper.core.backup.RestoreStart;
+import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.member.backup.ReplayMemory;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -43,6 +46,7 @@ public final class RestoreRequests implements AutoCloseable {
     private final Runnable restart;
     private final RestoreFiles files;
     private final AtomicInteger asked = new AtomicInteger();
+    private volatile long orderedNanos; // or when this process found the order
     private Optional<Loop> watching = Optional.empty();
 
     /** @param restart returns at once */
@@ -57,6 +61,7 @@ public final class RestoreRequests implements AutoCloseable {
     /** Watches the source, if the volume has an order. */
     public synchronized void watch() {
         asked.set(0);
+        orderedNanos = System.nanoTime();
         if (watching.isEmpty() && files.expected().isPresent()) {
             watching = Optional.of(new Loop(
                     "restore-watch",
@@ -69,9 +74,24 @@ public final class RestoreRequests implements AutoCloseable {
     private void pollSource() {
         files.expected()
                 .filter(_ -> context.status().get().content().isPresent())
-                .filter(order -> context.reports().values().stream()
-                        .anyMatch(peer -> RestoreStart.belongsTo(order.ensemble(), peer.statement())))
-                .ifPresent(this::follow);
+                .ifPresent(this::pollSource);
+    }
+
+    private void pollSource(RestoreOrder order) {
+        Duration waited = Duration.ofNanos(System.nanoTime() - orderedNanos);
+        Map<MemberId, PeerStatement> peers = context.questions().ask(context.others());
+        if (peers.values().stream().anyMatch(peer -> RestoreStart.belongsTo(order.ensemble(), peer))) {
+            follow(order);
+        } else if (RestoreStart.hasExpired(order, waited, peers)) {
+            expire(order);
+        }
+    }
+
+    private synchronized void expire(RestoreOrder order) {
+        if (files.expected().equals(Optional.of(order))) {
+            files.forget();
+            LOG.warn("drops the order for the restore of ensemble {}, which has not begun", order.ensemble());
+        }
     }
 
     private synchronized void follow(RestoreOrder order) {

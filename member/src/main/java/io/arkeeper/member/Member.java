@@ -21,6 +21,7 @@ import io.arkeeper.member.disk.FenceFile;
 import io.arkeeper.member.disk.LoneRecovery;
 import io.arkeeper.member.disk.LoneVolume;
 import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.healing.Healing;
 import io.arkeeper.member.healing.HealingMetrics;
 import io.arkeeper.member.healing.OwnResync;
@@ -145,8 +146,9 @@ public final class Member {
                         .map(ApplicationsReport::applications)
                         .orElse(List.of()),
                 kind -> ProcessContext.current().confinement().refusals().total(kind));
-        DiskMetrics.register(
-                metrics, () -> disk.map(open -> open.space().ofEach()).orElse(List.of()));
+        DiskMetrics.register(metrics, () -> disk.flatMap(open -> open.gauge().read())
+                .map(VolumeGauge.Reading::volumes)
+                .orElse(List.of()));
     }
 
     private void useNewAddress(MemberId id) {

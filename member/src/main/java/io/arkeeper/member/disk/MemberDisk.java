@@ -24,6 +24,7 @@ public final class MemberDisk implements AutoCloseable {
     private final DiskOrders orders;
     private final DiskRepair repair;
     private final VolumeSpace space;
+    private final VolumeGauge gauge;
     private final VolumeTakeover takeover;
     private final RestoredVolume restored;
 
@@ -37,6 +38,7 @@ public final class MemberDisk implements AutoCloseable {
         this.orders = new DiskOrders(paths);
         this.repair = new DiskRepair(paths, notes, configs, survey, entry, orders);
         this.space = new VolumeSpace(paths, survey);
+        this.gauge = new VolumeGauge(() -> new VolumeGauge.Reading(space.ofEach(), space.usage()));
         this.takeover = new VolumeTakeover(paths);
         this.restored = new RestoredVolume(paths, notes, configs, survey);
     }
@@ -126,6 +128,10 @@ public final class MemberDisk implements AutoCloseable {
 
     public VolumeSpace space() {
         return space;
+    }
+
+    public VolumeGauge gauge() {
+        return gauge;
     }
 
     public VolumeTakeover takeover() {

@@ -91,6 +91,8 @@ import java.util.stream.Stream;
  */
 public final class MemberHttp implements AutoCloseable {
 
+    private static final int CONTROL_THREADS = 64; // its requests wait for writes, and for each other
+
     private final Routes open;
     private final Optional<Routes> secure;
     private final Routes control;
@@ -124,10 +126,10 @@ public final class MemberHttp implements AutoCloseable {
                         Optional.empty(),
                         refusals("httpPort"),
                         unread("httpPort"))
-                .on("GET", "/livez", body -> HttpAnswer.of(health.live()))
-                .onQuery("GET", "/readyz", (query, body) -> ready.to(query))
+                .onProbe("GET", "/livez", (_, _) -> HttpAnswer.of(health.live()))
+                .onProbe("GET", "/readyz", (query, body) -> ready.to(query))
                 .onQuery("GET", MemberAddress.PATH, new AddressRoute(settings.identity(), member.locator()))
-                .on("GET", "/startupz", body -> HttpAnswer.of(health.started()))
+                .onProbe("GET", "/startupz", (_, _) -> HttpAnswer.of(health.started()))
                 .on("GET", "/metrics", body -> new HttpAnswer(200, Metrics.CONTENT_TYPE, metrics.page()));
         new CommandRoutes(settings, () -> member.server().flatMap(EmbeddedServer::adminReports)).addTo(open);
         EnsembleReporter ensemble = new EnsembleReporter(member);
@@ -152,6 +154,7 @@ public final class MemberHttp implements AutoCloseable {
                         Optional.empty(),
                         refusals("controlPort"),
                         unread("controlPort"))
+                .threadsForEachRoute(CONTROL_THREADS)
                 .on("GET", "/threads", body -> HttpAnswer.text(200, threads()))
                 .on(
                         "GET",

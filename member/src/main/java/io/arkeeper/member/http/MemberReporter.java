@@ -17,6 +17,7 @@ import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.auth.MemberAuth;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.common.Versions;
+import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.running.MemberParts;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.ServerView;
@@ -99,7 +100,7 @@ final class MemberReporter {
         return new VolumeReport(
                 status.content().map(DiskContent::name),
                 member.settings().data().toString(),
-                member.disk().get().map(disk -> disk.space().usage()),
+                member.disk().get().flatMap(disk -> disk.gauge().read()).map(VolumeGauge.Reading::usage),
                 status.alarm());
     }
 

@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A small HTTP server: exact paths, one handler for each method, a sentence for everything else.
  *
- * <p>Requests run on virtual threads, so a slow client delays no other.
+ * <p>Requests are read on virtual threads, so a slow client delays no other. Only probes are also answered there, so a handler
+ * that waits for the disk delays no other route.
  */
 final class Routes implements HttpHandler, AutoCloseable {
 
@@ -79,6 +80,7 @@ final class Routes implements HttpHandler, AutoCloseable {
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private HttpServer server;
     private Optional<Guard> guard = Optional.empty();
+    private int threadsForEachRoute = 2; // so that a flood leaves the CPUs to the server
 
     /**
      * How a port is encrypted.
@@ -102,11 +104,26 @@ final class Routes implements HttpHandler, AutoCloseable {
         this.tls = tls;
     }
 
+    /** Applies to the routes that are added after it. */
+    Routes threadsForEachRoute(int threads) {
+        threadsForEachRoute = threads;
+        return this;
+    }
+
     Routes on(String method, String path, Handler handler) {
         return onQuery(method, path, (query, body) -> handler.answer(body));
     }
 
     Routes onQuery(String method, String path, QueryHandler handler) {
+        BlockingRoute route = new BlockingRoute(threadsForEachRoute);
+        return onProbe(method, path, (query, body) -> {
+            ScopedValue.Carrier request = ScopedValue.where(READING, READING.get());
+            return route.answer(() -> request.call(() -> handler.answer(query, body)));
+        });
+    }
+
+    /** For a handler that never calls the file system. */
+    Routes onProbe(String method, String path, QueryHandler handler) {
         handlers.computeIfAbsent(path, missing -> new TreeMap<>()).put(method, handler);
         return this;
     }

@@ -117,7 +117,8 @@ public final class RunningMember implements AutoCloseable {
                         server::view,
                         context::reports,
                         new IdentityNode(clients, self, parts.random())::agree)::find);
-        serverWatch = new ServerWatch(context, server, recorder, parts.adoption()::activity, this::endAsForeign);
+        serverWatch = new ServerWatch(
+                context, server, disk.gauge(), recorder, parts.adoption()::activity, this::endAsForeign);
         diskWatch = new DiskWatch(volume::check, disk.space()::ofEach, status, this::endForSpace);
         fileCheck = new FileCheck(parts.healing(), disk, server::database, parts.random());
         comparison = new TreeComparison(parts.healing(), disk, server::database);

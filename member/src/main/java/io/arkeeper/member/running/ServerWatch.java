@@ -16,6 +16,7 @@ import io.arkeeper.core.identity.SameEnsembleCheck;
 import io.arkeeper.core.identity.SameEnsembleDecision;
 import io.arkeeper.core.identity.SameEnsembleDecision.Start;
 import io.arkeeper.member.common.Loop;
+import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.ServerView;
@@ -48,6 +49,7 @@ final class ServerWatch implements AutoCloseable {
 
     private final MemberIdentity self;
     private final EmbeddedServer server;
+    private final VolumeGauge gauge;
     private final EnsembleIdRecorder recorder;
     private final CurrentStatus status;
     private final Supplier<Topology> topology;
@@ -68,11 +70,13 @@ final class ServerWatch implements AutoCloseable {
     ServerWatch(
             MemberContext context,
             EmbeddedServer server,
+            VolumeGauge gauge,
             EnsembleIdRecorder recorder,
             Supplier<Optional<Obstacle>> adopting,
             Consumer<String> whenForeign) {
         this.self = context.self();
         this.server = server;
+        this.gauge = gauge;
         this.recorder = recorder;
         this.status = context.status();
         this.topology = context.topology();
@@ -101,8 +105,12 @@ final class ServerWatch implements AutoCloseable {
             recorder.serves(); // may fail, and is tried again then
             served = true;
         }
-        Optional<Obstacle> activity =
-                server.stalledDisk().map(ServerWatch::stalled).or(adopting);
+        Optional<Obstacle> activity = server.stalledDisk()
+                .map(limit -> stalled("a write of the transaction log", limit))
+                .or(() -> server.syncTime()
+                        .filter(gauge::hangsFor)
+                        .map(limit -> stalled("the measurement of its free space", limit)))
+                .or(adopting);
         if (activity.isPresent()) {
             status.enter(MemberState.RUNNING, activity.get());
         } else if (serving) {
@@ -113,11 +121,10 @@ final class ServerWatch implements AutoCloseable {
         status.update(now -> now.observing(view, System.nanoTime()));
     }
 
-    private static Obstacle stalled(Duration limit) {
+    private static Obstacle stalled(String call, Duration limit) {
         return new Obstacle(
                 Cause.DISK_STALLED,
-                "its disk is stalled: a write of the transaction log has not ended within %d ms"
-                        .formatted(limit.toMillis()));
+                "its disk is stalled: %s has not ended within %d ms".formatted(call, limit.toMillis()));
     }
 
     private String sentence(ServerView view) {

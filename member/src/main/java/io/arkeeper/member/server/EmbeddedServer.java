@@ -224,6 +224,11 @@ public final class EmbeddedServer {
                 .map(FailoverRules::syncTime);
     }
 
+    /** See {@link FailoverRules#syncTime}. */
+    public Optional<Duration> syncTime() {
+        return runningPeer().map(running -> running.parts().rules().syncTime());
+    }
+
     /** Why a log or snapshot could not be written; the server then ends. */
     public Optional<IOException> writeFailure() {
         return writeFailure;

@@ -5,6 +5,7 @@ import io.arkeeper.core.Obstacle;
 import io.arkeeper.core.Verdict;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -13,7 +14,8 @@ import java.util.function.Supplier;
  * may hold one while a name server does not answer.
  *
  * <ul>
- *   <li>live: this process works. Never depends on a quorum: a restart does not bring back a missing peer.
+ *   <li>live: this process works. Never depends on a quorum or on the storage: a restart brings back neither, and
+ *       costs the tree in memory.
  *   <li>started: the HTTP server answers. Until then the kubelet sends no other probe, and in the end it restarts the
  *       pod. So this does not wait until a large database is loaded.
  *   <li>ready: it serves clients as part of a quorum now.
@@ -30,12 +32,18 @@ public final class Health {
 
     private final Supplier<MemberStatus> status;
     private final LongSupplier nanos;
+    private final BooleanSupplier waitsForStorage;
 
     /**
      * @param status the newest status
      * @param nanos a ticker, such as {@link System#nanoTime}
      */
     public Health(Supplier<MemberStatus> status, LongSupplier nanos) {
+        this(status, nanos, FileCalls::isAnyOpen);
+    }
+
+    Health(Supplier<MemberStatus> status, LongSupplier nanos, BooleanSupplier waitsForStorage) {
+        this.waitsForStorage = waitsForStorage;
         this.status = status;
         this.nanos = nanos;
     }
@@ -43,7 +51,10 @@ public final class Health {
     public Verdict live() {
         MemberStatus now = status.get();
         if (now.state() == MemberState.RUNNING && age(now).compareTo(MAX_LIVE_AGE) > 0) {
-            return Verdict.no("the server has not answered for %ds".formatted(age(now).toSeconds()));
+            String silence = "the server has not answered for %ds".formatted(age(now).toSeconds());
+            return waitsForStorage.getAsBoolean()
+                    ? Verdict.yes(silence + ", and waits for its storage")
+                    : Verdict.no(silence);
         }
         return Verdict.yes(now.reason());
     }

@@ -1,6 +1,7 @@
 package io.arkeeper.member.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
@@ -8,17 +9,22 @@ import io.arkeeper.core.Obstacle;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.member.server.ServerView;
+import io.arkeeper.testing.Tool;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class HealthTest {
 
     private MemberStatus status = MemberStatus.FIRST;
     private long nanos;
-    private final Health health = new Health(() -> status, () -> nanos);
+    private final Health health = new Health(() -> status, () -> nanos, () -> false);
 
     private void runs(boolean serving, String reason) {
         ServerView view = new ServerView(
@@ -78,6 +84,25 @@ final class HealthTest {
 
         nanos += Duration.ofSeconds(55).toNanos();
         assertThat(health.live()).isEqualTo(Verdict.no("the server has not answered for 61s"));
+    }
+
+    @Test
+    void aServerThatWaitsForItsStorageIsNotRestarted(@TempDir Path folder) throws Exception {
+        Health real = new Health(() -> status, () -> nanos);
+        Path pipe = folder.resolve("pipe"); // opening it waits for the other end
+        Tool.require("mkfifo").arguments(pipe.toString()).ok();
+        runs(true, "leads 3 voters in epoch 1");
+        nanos += Duration.ofSeconds(61).toNanos();
+
+        FutureTask<byte[]> reading = new FutureTask<>(() -> Files.readAllBytes(pipe));
+        Thread.ofPlatform().daemon().start(reading);
+        await().until(() ->
+                real.live().equals(Verdict.yes("the server has not answered for 61s, and waits for its storage")));
+        assertThat(real.ready().yes()).isFalse();
+
+        Files.write(pipe, new byte[0]);
+        assertThat(reading.get()).isEmpty();
+        await().until(() -> !real.live().yes());
     }
 
     @Test

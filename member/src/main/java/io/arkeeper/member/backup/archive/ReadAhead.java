@@ -10,6 +10,8 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -18,6 +20,9 @@ import java.util.stream.Stream;
 public final class ReadAhead extends InputStream {
 
     private static final int AHEAD = 4;
+    // A virtual thread that waits for a folder on hanging storage would keep its carrier from the member's probes.
+    private static final Executor READERS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("read-ahead-", 1).factory());
 
     private final Iterator<Callable<byte[]>> files;
     private final Deque<Future<byte[]>> pending = new ArrayDeque<>();
@@ -31,7 +36,7 @@ public final class ReadAhead extends InputStream {
     public Optional<byte[]> next() throws IOException {
         while (pending.size() < AHEAD && files.hasNext()) {
             FutureTask<byte[]> read = new FutureTask<>(files.next());
-            Thread.ofVirtual().start(read);
+            READERS.execute(read);
             pending.add(read);
         }
         try {

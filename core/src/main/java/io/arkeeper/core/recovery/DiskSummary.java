@@ -51,9 +51,10 @@ public record DiskSummary(
         return starts || recoverable;
     }
 
-    /** Whether anything on this volume is newer than all that the other one restores. */
+    /** Whether this volume restores or has seen more than the other one. What both have behind damage is the other's own loss. */
     boolean reachesBeyond(DiskSummary other) {
-        return currentEpoch > other.currentEpoch || (currentEpoch == other.currentEpoch && seen > other.restorable);
+        return currentEpoch > other.currentEpoch
+                || (currentEpoch == other.currentEpoch && (restorable > other.restorable || seen > other.seen));
     }
 
     /** No member ever agreed to an epoch above this one. */

@@ -312,15 +312,7 @@ public sealed interface RecoveryPlan {
                     .filter(other -> other.belongsToOtherEnsembleThan(from))
                     .forEach(other -> losses.add("%s belongs to another ensemble, %s: its data is moved aside"
                             .formatted(other.pod(), other.ensemble().orElseThrow())));
-            sameEnsemble().stream()
-                    .filter(other -> !other.equals(from) && other.reachesBeyond(from))
-                    .forEach(other -> losses.add(
-                            "%s reaches %s, further than %s with %s: transactions that only it holds are lost"
-                                    .formatted(
-                                            other.pod(),
-                                            "epoch %d, %s".formatted(other.currentEpoch(), Zxid.text(other.seen())),
-                                            from.pod(),
-                                            from.position())));
+            lossOfOthers(from).ifPresent(losses::add);
             List<String> silent = knownPods().stream().filter(this::isSilent).toList();
             boolean hasChoice = candidates().anyMatch(other -> !other.equals(from) && other.starts());
             String otherwise = losses.isEmpty()
@@ -340,6 +332,22 @@ public sealed interface RecoveryPlan {
                     disks.stream().filter(other -> !other.equals(from)).toList(),
                     disks.stream().mapToLong(DiskSummary::highestEpoch).max().orElseThrow(),
                     losses);
+        }
+
+        private Optional<String> lossOfOthers(DiskSummary from) {
+            List<String> further = sameEnsemble().stream()
+                    .filter(other -> other.reachesBeyond(from))
+                    .map(other -> "%s reaches epoch %d, %s"
+                            .formatted(other.pod(), other.currentEpoch(), Zxid.text(other.seen())))
+                    .toList();
+            return further.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("%s, further than %s with %s: transactions that only %s are lost"
+                            .formatted(
+                                    String.join(" and ", further),
+                                    from.pod(),
+                                    from.position(),
+                                    further.size() == 1 ? "it holds" : "they hold"));
         }
 
         private static RecoveryPlan refuse(Why kind, String why) {

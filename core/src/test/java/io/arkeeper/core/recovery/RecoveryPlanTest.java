@@ -316,6 +316,41 @@ final class RecoveryPlanTest {
     }
 
     @Test
+    void volumesWithTheSameDamageHoldNothingThatTheChosenOneLacks() {
+        SortedMap<String, DiskReport> members = members(torn(0), torn(1), torn(2));
+
+        assertThat(((Reform) plan(members, accepting("zk-2"))).losses())
+                .singleElement()
+                .asString()
+                .startsWith("zk-2 itself has transactions behind damage");
+    }
+
+    private static DiskReport torn(int ordinal) {
+        return new Holds(
+                new DiskSummary(
+                        MemberId.ofOrdinal(ordinal),
+                        "zk-" + ordinal,
+                        false,
+                        1,
+                        1,
+                        E1 + 5,
+                        E1 + 6,
+                        Optional.empty(),
+                        Optional.of(config(3)),
+                        Optional.of("log.1 at byte 16: bad"),
+                        Optional.empty(),
+                        true),
+                false);
+    }
+
+    @Test
+    void transactionsThatSeveralVolumesHoldAreOneLoss() {
+        assertThat(((Reform) plan(members(data(0, E1 + 2), torn(1), torn(2)), accepting("zk-0"))).losses())
+                .containsExactly("zk-1 reaches epoch 1, 0x100000006 and zk-2 reaches epoch 1, 0x100000006, further than"
+                        + " zk-0 with epoch 1, 0x100000002: transactions that only they hold are lost");
+    }
+
+    @Test
     void aDamagedDiskThatHoldsMoreTakesAnExplicitWordToo() {
         DiskSummary whole = disk(0, 3, 1, E1 + 5, E1 + 5, true);
         DiskSummary damaged = disk(1, 3, 1, E1 + 2, E1 + 8, false);

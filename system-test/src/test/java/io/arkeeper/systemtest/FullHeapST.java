@@ -36,7 +36,7 @@ final class FullHeapST {
             for (String command : new String[] {"status", "doctor"}) {
                 assertThat(said(shell, command))
                         .contains(NAMED, "--set heap=SIZE")
-                        .doesNotContain("foreign", "belongs to another member", "No problem");
+                        .doesNotContain("foreign", "another member's", "No problem");
             }
 
             assertThat(shell.run(MEMBER_FAILED, "arkeeper down; " + UP + "64m"))

@@ -174,7 +174,8 @@ final class OneHolderST {
         assertThat(report.ready()).isFalse();
         assertThat(report.reason())
                 .isEqualTo("its disk is stalled: a write of the transaction log has not ended within 5000 ms");
-        assertThat(new MemberAdvice("zk", follower, "").about(report.cause())).contains("check the storage");
+        assertThat(new MemberAdvice("zk", follower, "", true).about(report.cause()))
+                .contains("check the storage");
         disks.restore();
         ensemble.awaitReady();
     }

@@ -7,9 +7,11 @@ import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -57,6 +59,15 @@ public record EnsembleHealth(
                 .map(MemberReport::config)
                 .flatMap(Optional::stream)
                 .max(Comparator.comparingLong(EnsembleConfig::version));
+    }
+
+    /** Whether the members that serve are a quorum without those that match, and so hold all data without their volumes. */
+    public static boolean isQuorumWithout(Collection<MemberReport> members, Predicate<MemberReport> missing) {
+        List<MemberId> others = members.stream()
+                .filter(member -> member.ready() && !missing.test(member))
+                .map(member -> new MemberId(member.id()))
+                .toList();
+        return config(members).filter(config -> config.isQuorum(others)).isPresent();
     }
 
     private static int common(Set<MemberId> some, Set<MemberId> others) {

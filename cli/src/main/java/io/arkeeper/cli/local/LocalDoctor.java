@@ -20,7 +20,8 @@ record LocalDoctor(Instance instance, InstanceDirectory directory, Map<String, M
         List<PodStatus> missing = instance.pods().stream()
                 .filter(pod -> report(pod).filter(MemberReport::ready).isEmpty())
                 .toList();
-        missing.forEach(pod -> findings.add(about(pod).asCauseIn(quorum.health())));
+        missing.forEach(
+                pod -> findings.add(about(pod, quorum.health().hasQuorum()).asCauseIn(quorum.health())));
         MemberChecks.quorum(
                         quorum.health(),
                         quorum.unheard(),
@@ -44,7 +45,7 @@ record LocalDoctor(Instance instance, InstanceDirectory directory, Map<String, M
         return Optional.ofNullable(answers.get(pod.pod()));
     }
 
-    private Finding about(PodStatus pod) {
+    private Finding about(PodStatus pod, boolean othersServe) {
         String log = directory.log(pod.pod()).toString();
         Optional<MemberReport> report = report(pod);
         if (report.isPresent()) {
@@ -52,7 +53,7 @@ record LocalDoctor(Instance instance, InstanceDirectory directory, Map<String, M
                     FindingCode.MEMBER_NOT_SERVING,
                     pod,
                     report.get().reason(),
-                    new MemberAdvice(instance.name(), pod.pod(), log)
+                    new MemberAdvice(instance.name(), pod.pod(), log, othersServe)
                             .about(report.get().cause()));
         }
         String readLog = "read its log: " + log;
@@ -68,7 +69,7 @@ record LocalDoctor(Instance instance, InstanceDirectory directory, Map<String, M
                                 + pod.lastMessage()
                                         .map(last -> "; its last message: " + last)
                                         .orElse(""),
-                        MemberAdvice.afterExit(pod.permanentFailure(), readLog));
+                        MemberAdvice.afterExit(pod.permanentFailure(), readLog, othersServe));
         };
     }
 

@@ -114,7 +114,7 @@ public final class LocalStatusTest {
                     assertThat(finding.code()).isEqualTo(FindingCode.POD_CRASHING);
                     assertThat(finding.pod()).contains("myzk-zookeeper-1");
                     assertThat(finding.sentence()).contains("this volume belongs to default/other-zookeeper-0");
-                    assertThat(finding.advice()).startsWith("the volume belongs to another member");
+                    assertThat(finding.advice()).contains("whether a volume is another member's");
                 });
     }
 

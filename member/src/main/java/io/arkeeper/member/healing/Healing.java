@@ -86,7 +86,7 @@ public final class Healing {
         if (isSuspect()) {
             String suspect = "%s makes no further repair for now: %s"
                     .formatted(context.self().podName(), allowsAnother().reason());
-            LOG.error("{}; check the disk, or give the member a new volume", suspect);
+            LOG.error("{}; check the disk, and run 'arkeeper doctor'", suspect);
             events.accept(Notice.warning("DiskSuspect", suspect));
         }
     }

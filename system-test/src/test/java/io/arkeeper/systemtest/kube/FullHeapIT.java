@@ -34,7 +34,7 @@ final class FullHeapIT {
                 for (String command : List.of("status", "doctor")) {
                     assertThat(arkeeper.run(command).output())
                             .contains("myzk-zookeeper-2 ran out of heap", "--set heap=SIZE")
-                            .doesNotContain("foreign", "belongs to another member");
+                            .doesNotContain("foreign", "another member's");
                 }
             });
 

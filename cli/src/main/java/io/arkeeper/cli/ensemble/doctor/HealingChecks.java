@@ -80,7 +80,7 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
                         .collect(Collectors.joining("; "));
         return Optional.of(FindingCode.NO_SOUND_MAJORITY.found(
                 "No member replaces its data until a sound majority serves. The volume of %s.".formatted(each),
-                "bring back the members that do not answer; if too few volumes are sound, `arkeeper recover %s` forms the ensemble again from the best, and asks first"
+                "bring back the members that do not answer, and repair the storage of those that report an I/O error; if too few volumes are sound, `arkeeper recover %s` forms the ensemble again from the best, and asks first"
                         .formatted(release)));
     }
 
@@ -102,7 +102,8 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
 
     private Stream<Finding> ofOne(String pod, MemberReport member) {
         return member.healing().stream()
-                .flatMap(report -> Stream.of(damaged(pod, member, report), suspect(pod, report), repaired(pod, report)))
+                .flatMap(report ->
+                        Stream.of(damaged(pod, member, report), suspect(pod, member, report), repaired(pod, report)))
                 .flatMap(Optional::stream);
     }
 
@@ -119,20 +120,34 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
                         + report.damage().get()
                 : "its files are damaged";
         return Optional.of(FindingCode.FILE_DAMAGED.foundAt(
-                pod,
-                "%s: %s.%s".formatted(pod, what, waiting),
-                "while the others have quorum, `arkeeper member resync %s %s` replaces its files; in an ensemble of one, export or back up the data before any restart"
-                        .formatted(pod, release)));
+                pod, "%s: %s.%s".formatted(pod, what, waiting), damageAdvice(pod, member)));
     }
 
-    private static Optional<Finding> suspect(String pod, HealingReport report) {
+    private String damageAdvice(String pod, MemberReport member) {
+        if (othersHaveAllData(member)) {
+            return "while the others have quorum, `arkeeper member resync %s %s` replaces its files"
+                    .formatted(pod, release);
+        }
+        return member.ready()
+                ? "keep its volume, because no quorum serves without it; export or back up the data before any restart"
+                : "keep its volume, because no quorum serves without it; if it reports an I/O error, repair its storage first";
+    }
+
+    private boolean othersHaveAllData(MemberReport member) {
+        return EnsembleHealth.isQuorumWithout(members.values(), other -> other.id() == member.id());
+    }
+
+    private Optional<Finding> suspect(String pod, MemberReport member, HealingReport report) {
         return Optional.of(
                         FindingCode.DISK_SUSPECT.foundAt(
                                 pod,
                                 "%s: its disk is suspect, because it needed %s within a week. It makes no further repair for now."
                                         .formatted(
                                                 pod, Plural.of(report.repairs().size(), "repair")),
-                                "check the disk and the memory of its node; for a new volume, delete its volume claims and then its pod while the others serve"))
+                                "check the disk and the memory of its node; "
+                                        + (othersHaveAllData(member)
+                                                ? "for a new volume, delete its volume claims and then its pod while the others serve"
+                                                : "keep its volume, because no quorum serves without it, and back up the data")))
                 .filter(_ -> report.suspect());
     }
 

@@ -8,8 +8,9 @@ import java.util.Optional;
  * What to do about a member, by what it says of itself.
  *
  * @param log the command or the file that shows its log
+ * @param othersServe whether the other members are a quorum; otherwise its data may exist nowhere else
  */
-public record MemberAdvice(String release, String pod, String log) {
+public record MemberAdvice(String release, String pod, String log, boolean othersServe) {
     static final String MORE_SPACE =
             "make the volume larger with `upgrade --set storage=SIZE` if the storage class allows it";
 
@@ -58,32 +59,41 @@ public record MemberAdvice(String release, String pod, String log) {
                 "too many disks are lost for a quorum: bring back one that holds data; if there is none, `arkeeper recover %s` shows what each disk holds, asks, and forms the ensemble again from the best"
                         .formatted(release);
             case DATABASE_UNREADABLE ->
-                "while the others have quorum, `arkeeper member resync %s %s` syncs it from the leader; without quorum see `arkeeper recover`"
-                        .formatted(pod, release);
+                othersServe
+                        ? "while the others have quorum, `arkeeper member resync %s %s` syncs it from the leader; without quorum see `arkeeper recover`"
+                                .formatted(pod, release)
+                        : ("keep its volume, because no quorum serves without it. If it reports an I/O error, repair its storage; otherwise"
+                                        + " `arkeeper recover %s` shows what each volume holds, and asks before it gives anything up")
+                                .formatted(release);
             case TRANSACTION_FAILED ->
-                ("while the others have quorum, `arkeeper member resync %s %s` syncs it from the leader; without quorum,"
-                                + " `arkeeper recover %s --skip-transaction` with the zxid above forms the ensemble again without that transaction")
-                        .formatted(pod, release, release);
+                (othersServe
+                                ? "while the others have quorum, `arkeeper member resync %s %s` syncs it from the leader; without quorum, "
+                                        .formatted(pod, release)
+                                : "")
+                        + "`arkeeper recover %s --skip-transaction` with the zxid above forms the ensemble again without that transaction"
+                                .formatted(release);
             case NOT_RESPONDING ->
                 "check the load of its node and its disk; if it stays like this, read its log: " + log;
         };
     }
 
     /** @param failure empty if the exit code names none that a restart will not fix */
-    public static String afterExit(Optional<MemberExit> failure, String readLog) {
+    public static String afterExit(Optional<MemberExit> failure, String readLog, boolean othersServe) {
         return failure.map(exit -> switch (exit) {
                     case BAD_CONFIGURATION ->
                         "its log's last line names the setting: correct the values and run `upgrade`";
                     case FOREIGN_DISK ->
-                        "the volume belongs to another member, or is not a member's; its log says which: give each"
-                                + " claim its own volume, or, for restored copies, set restoredFrom as the log says";
+                        "its log's last line says whether a volume is another member's, or is empty or missing: give each"
+                                + " claim its own volume back, or, for restored copies, set restoredFrom as the log says";
                     case DISK_FULL -> MORE_SPACE;
                     case DISK_NOT_WRITABLE ->
-                        "the volume is read-only or belongs to another user than the pod's; "
-                                + "volumePermissions.enabled=true changes the owner";
+                        "its log's last line names the error: after an I/O error, or if the volume is read-only, repair its storage;"
+                                + " if permission is denied, volumePermissions.enabled=true changes the owner";
                     case DATABASE_UNREADABLE ->
-                        "its log names the damaged file; while the others have quorum, `arkeeper member resync` syncs"
-                                + " it from the leader";
+                        "its log names the damaged file; "
+                                + (othersServe
+                                        ? "while the others have quorum, `arkeeper member resync` syncs it from the leader"
+                                        : "keep its volume, because no quorum serves without it, and see `arkeeper recover`");
                     case PORT_IN_USE -> "its log names the port: choose another in the values";
                     case DISK_IN_USE -> "another process uses the volume: two pods must not share one";
                     case OK, UNEXPECTED -> readLog;

@@ -1,5 +1,6 @@
 package io.arkeeper.cli.kube.doctor;
 
+import io.arkeeper.cli.ensemble.EnsembleHealth;
 import io.arkeeper.cli.ensemble.doctor.Finding;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
 import io.arkeeper.cli.ensemble.doctor.MemberChecks;
@@ -319,10 +320,14 @@ public final class Doctor {
         }
         snapshot.claims().stream()
                 .filter(claim -> claim.phase().equals("Lost"))
-                .forEach(claim -> found(
-                        FindingCode.VOLUME_LOST,
-                        "The volume of %s is lost.".formatted(claim.name()),
-                        "while the others have quorum, delete the claim and its pod: the member is then synced"
-                                + " from the leader"));
+                .forEach(
+                        claim -> found(
+                                FindingCode.VOLUME_LOST,
+                                "The volume of %s is lost.".formatted(claim.name()),
+                                EnsembleHealth.isQuorumWithout(
+                                                snapshot.members().values(),
+                                                member -> claim.name().endsWith("-" + member.name()))
+                                        ? "while the others have quorum, delete the claim and its pod: the member is then synced from the leader"
+                                        : "no quorum serves without it, so keep the claim and bring its volume back; otherwise see `arkeeper recover` and `arkeeper restore`"));
     }
 }

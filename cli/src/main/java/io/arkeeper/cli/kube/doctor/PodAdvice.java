@@ -61,7 +61,8 @@ final class PodAdvice {
                 Optional.of(new MemberAdvice(
                                 release(),
                                 notServing.pod(),
-                                "`kubectl -n %s logs %s`".formatted(snapshot.namespace(), notServing.pod()))
+                                "`kubectl -n %s logs %s`".formatted(snapshot.namespace(), notServing.pod()),
+                                snapshot.health().hasQuorum())
                         .about(notServing.cause()));
             case Silent silent
             when silent.missingRight().isPresent() -> Optional.of("ask for a Role that allows it, and try again");
@@ -76,7 +77,9 @@ final class PodAdvice {
                         .map(PodAdvice::notCreated)
                         .orElse("wait: the StatefulSet creates it; if it does not, the controller manager may"
                                 + " be down"));
-            case Unschedulable unschedulable -> Optional.of(SchedulerAdvice.on(unschedulable.why()));
+            case Unschedulable unschedulable ->
+                Optional.of(SchedulerAdvice.on(
+                        unschedulable.why(), snapshot.health().hasQuorum()));
             case WithoutVolume volume ->
                 Optional.of(withoutVolume(volume.claim(), snapshot.namespace()) + installAgain());
             case WithoutImage image ->
@@ -132,11 +135,14 @@ final class PodAdvice {
                 : "";
     }
 
-    private static String crashing(Crashing condition) {
+    private String crashing(Crashing condition) {
         return aboutMemory(condition.last())
                 .or(() -> condition.last().failedJvm().map(lines -> "%s, and run `upgrade`; its last lines: %s"
                         .formatted(JvmStart.ADVICE, lines)))
-                .orElseGet(() -> MemberAdvice.afterExit(condition.last().permanentFailure(), READ_LOG));
+                .orElseGet(() -> MemberAdvice.afterExit(
+                        condition.last().permanentFailure(),
+                        READ_LOG,
+                        snapshot.health().hasQuorum()));
     }
 
     /** For a container that the kernel killed, or whose JVM may have run out of memory. */

@@ -26,7 +26,7 @@ enum SchedulerAdvice {
     VOLUME(
             // the first wording is of Kubernetes before 1.35
             "volume node affinity conflict|PersistentVolume's node affinity",
-            "its volume belongs to a node or zone that cannot run it: bring that node back, or run `arkeeper member replace` with this pod"),
+            "its volume belongs to a node or zone that cannot run it: bring that node back"),
     ZONES(
             "topology spread constraints",
             "the zones would be unequal: add or uncordon a node in the zone with the fewest members, or set zoneSpread=soft"),
@@ -51,13 +51,17 @@ enum SchedulerAdvice {
         return SHARES_NO_NODE.pattern.matcher(message).find();
     }
 
-    /** @param message of the pod's condition PodScheduled */
-    static String on(String message) {
+    /**
+     * @param message of the pod's condition PodScheduled
+     * @param othersServe whether the other members are a quorum, and so can fill a new volume
+     */
+    static String on(String message, boolean othersServe) {
         String reasons = message.split(PREEMPTION, 2)[0];
-        return Arrays.stream(values())
+        SchedulerAdvice found = Arrays.stream(values())
                 .filter(each -> each.pattern.matcher(reasons).find())
                 .findFirst()
-                .orElse(OTHER)
-                .advice;
+                .orElse(OTHER);
+        return found.advice
+                + (found == VOLUME && othersServe ? ", or run `arkeeper member replace` with this pod" : "");
     }
 }

@@ -71,7 +71,7 @@ final class OutOfMemoryTest {
 
         assertThat(said(command))
                 .contains("last with exit code 3 (out of heap)", "ran out of heap", RAISE_HEAP)
-                .doesNotContain("foreign", "belongs to another member");
+                .doesNotContain("foreign", "another member's");
     }
 
     @Test
@@ -120,7 +120,7 @@ final class OutOfMemoryTest {
         cluster.logging(POD, true, "java.lang.OutOfMemoryError: unable to create native thread\n" + last + "\n");
 
         assertThat(said("doctor"))
-                .contains("exit code 3 (foreign disk)", "the volume belongs to another member")
+                .contains("exit code 3 (foreign disk)", "whether a volume is another member's")
                 .doesNotContain("out of");
     }
 

@@ -16,6 +16,7 @@ import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,61 @@ final class DoctorTest {
                                 "check the load of these pods and of their nodes, and whether `kubectl port-forward` reaches them"))
                 .extracting(Said::sentence)
                 .noneMatch(sentence -> sentence.startsWith("No quorum"));
+    }
+
+    private static String adviceOn(FindingCode code, Snapshots ensemble) {
+        return Doctor.examine(ensemble.take()).stream()
+                .filter(finding -> finding.code() == code)
+                .findFirst()
+                .orElseThrow()
+                .advice();
+    }
+
+    private static Snapshots exited(int servers, int exitCode) {
+        return Snapshots.of(servers)
+                .silent(0)
+                .pod(0, pod -> Snapshots.waiting(Snapshots.ended(pod, exitCode, "Error", 3), "CrashLoopBackOff", ""));
+    }
+
+    private static MemberReport suspect(MemberReport member) {
+        return Views.with(member, "healing", Map.of("enabled", true, "suspect", true, "damage", "log.1 at byte 16"));
+    }
+
+    @Test
+    void aSuspectVolumeIsReplacedOnlyIfTheOthersAreAQuorumWithoutIt() {
+        assertThat(adviceOn(FindingCode.DISK_SUSPECT, Snapshots.of(3).member(0, suspect(Views.follows(1, 3)))))
+                .contains("delete its volume claims");
+
+        for (Snapshots needed : List.of(
+                Snapshots.of(1).member(0, suspect(Views.leads(1, 1))),
+                Snapshots.of(3).member(0, suspect(Views.follows(1, 3))).withoutPod(1))) {
+            assertThat(adviceOn(FindingCode.DISK_SUSPECT, needed))
+                    .contains("keep its volume")
+                    .doesNotContain("delete");
+            assertThat(adviceOn(FindingCode.FILE_DAMAGED, needed))
+                    .contains("before any restart")
+                    .doesNotContain("resync");
+        }
+    }
+
+    @Test
+    void aSingleMemberIsNotToldToDropItsData() {
+        assertThat(List.of(
+                        adviceOn(FindingCode.POD_CRASHING, exited(1, 6)),
+                        adviceOn(FindingCode.VOLUME_LOST, Snapshots.of(1).claim(Snapshots.claim(0, "Lost", "5Gi"))),
+                        adviceOn(
+                                FindingCode.MEMBER_NOT_SERVING,
+                                Snapshots.of(1).member(0, Views.says(1, 1, Cause.DATABASE_UNREADABLE, "?"))),
+                        adviceOn(
+                                FindingCode.MEMBER_NOT_SERVING,
+                                Snapshots.of(1).member(0, Views.says(1, 1, Cause.TRANSACTION_FAILED, "?")))))
+                .allSatisfy(advice -> assertThat(advice).doesNotContain("resync", "delete"));
+    }
+
+    @Test
+    void anExitCodeWithSeveralCausesIsNotTakenForOneOfThem() {
+        assertThat(adviceOn(FindingCode.POD_CRASHING, exited(3, 3))).doesNotContain("belongs to another member");
+        assertThat(adviceOn(FindingCode.POD_CRASHING, exited(3, 5))).contains("I/O error");
     }
 
     @Test

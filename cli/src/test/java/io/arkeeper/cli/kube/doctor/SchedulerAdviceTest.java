@@ -2,6 +2,7 @@ package io.arkeeper.cli.kube.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,15 +25,25 @@ final class SchedulerAdviceTest {
             3 node(s) had something new. preemption: 0/3 nodes are available: 3 Insufficient cpu | fix what the scheduler reports there
             """)
     void saysWhatToDo(String reasons, String advice) {
-        assertThat(SchedulerAdvice.on("0/3 nodes are available: " + reasons + "."))
+        assertThat(SchedulerAdvice.on("0/3 nodes are available: " + reasons + ".", true))
                 .startsWith(advice);
+    }
+
+    @Test
+    void aVolumeIsReplacedOnlyWhileTheOthersServe() {
+        String message = "0/3 nodes are available: 3 node(s) had volume node affinity conflict.";
+
+        assertThat(SchedulerAdvice.on(message, true)).contains("member replace");
+        assertThat(SchedulerAdvice.on(message, false)).endsWith("bring that node back");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", ", 2 node(s) didn't match pod anti-affinity rules"})
     void aNodeWithoutItsZone_needsTheLabel(String otherNodes) {
-        assertThat(SchedulerAdvice.on("0/3 nodes are available: 1 node(s) didn't match pod topology spread constraints"
-                        + " (missing required label)" + otherNodes + "."))
+        assertThat(SchedulerAdvice.on(
+                        "0/3 nodes are available: 1 node(s) didn't match pod topology spread constraints"
+                                + " (missing required label)" + otherNodes + ".",
+                        true))
                 .contains("kubectl label node NODE topology.kubernetes.io/zone=ZONE");
     }
 }

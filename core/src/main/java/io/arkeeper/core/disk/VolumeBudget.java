@@ -6,7 +6,7 @@ package io.arkeeper.core.disk;
  * <p>Two snapshots must fit at once, because the old one is deleted only after the new one was read. A quarter of the
  * capacity is left for the logs between them.
  *
- * @param ownBytes what snapshots and logs take of it now
+ * @param ownBytes what snapshots, logs and disposable copies take of it now
  */
 public record VolumeBudget(DiskSpace space, long ownBytes) {
 

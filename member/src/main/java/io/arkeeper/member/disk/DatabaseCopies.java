@@ -93,6 +93,12 @@ public final class DatabaseCopies {
 
     /** Deletes the oldest disposable copy on all volumes; false if there is none. The mark goes last. */
     boolean deleteDisposable() throws IOException {
+        synchronized (DatabaseCopies.class) { // several threads of a running member make room
+            return deleteOldestDisposable();
+        }
+    }
+
+    private boolean deleteOldestDisposable() throws IOException {
         List<Path> all = disposable();
         for (Path folder : all.stream()
                 .filter(each -> each.getFileName().equals(all.getFirst().getFileName()))
@@ -114,13 +120,22 @@ public final class DatabaseCopies {
         return Map.of("data", paths.snapshots(), "log", paths.logs(), "conf", paths.conf());
     }
 
-    /** Copies snapshots, logs, epochs and configuration, unless that was done for this order already. */
+    /** Whether {@link #backUp} has finished for this order. */
+    boolean hasBackup(DiskOrder order) throws IOException {
+        return VolumeFiles.read(paths.root().resolve(BACKUP).resolve(ORDER)).equals(Optional.of(order.text()));
+    }
+
+    long unfinishedBackupBytes() {
+        return bytes(List.of(paths.root().resolve(BACKUP + UNFINISHED)));
+    }
+
+    void deleteUnfinishedBackup() throws IOException {
+        delete(paths.root().resolve(BACKUP + UNFINISHED));
+    }
+
+    /** Copies snapshots, logs, epochs and configuration. */
     void backUp(DiskOrder order) throws IOException {
-        if (VolumeFiles.read(paths.root().resolve(BACKUP).resolve(ORDER)).equals(Optional.of(order.text()))) {
-            return;
-        }
         Path unfinished = paths.root().resolve(BACKUP + UNFINISHED);
-        delete(unfinished);
         for (Map.Entry<String, Path> source : sources().entrySet()) {
             Path target = DurableFile.createFolders(within(unfinished, source.getKey()));
             for (Path file : VolumeFiles.list(source.getValue(), "")) {
@@ -206,15 +221,21 @@ public final class DatabaseCopies {
         return copies;
     }
 
-    /** Whether each volume takes one more copy; the reason of a no names those that it has. Disposable ones make way. */
-    public Verdict mayAdd() {
+    /**
+     * Whether each volume takes one more copy; the reason of a no names those that it has. Disposable ones make way.
+     *
+     * @param leftOut files of the database that the copy will lack
+     */
+    Verdict mayAdd(List<Path> leftOut) {
         List<Path> disposable = disposable();
         for (Path volume : volumes()) {
             SequencedMap<String, Long> sizes = new LinkedHashMap<>();
             names(volume).stream()
                     .filter(name -> !disposable.contains(volume.resolve(name)))
                     .forEach(name -> sizes.put(name, bytes(List.of(volume.resolve(name)))));
-            long next = volume.equals(paths.root()) ? size() : bytes(List.of(paths.logs()));
+            long next = volume.equals(paths.root())
+                    ? size() - bytes(leftOut)
+                    : bytes(List.of(paths.logs())) - bytesOn(volume, leftOut);
             Verdict room = new CopySpace(VolumeSpace.of(volume), sizes).mayAdd(next);
             if (!room.yes()) {
                 return room;
@@ -223,7 +244,8 @@ public final class DatabaseCopies {
         return Verdict.yes("there is room for another copy");
     }
 
-    private List<Path> volumes() {
+    /** The data's first. */
+    List<Path> volumes() {
         return Stream.concat(Stream.of(paths.root()), paths.txnLog().stream()).toList();
     }
 
@@ -251,6 +273,10 @@ public final class DatabaseCopies {
                     : entry.toFile().length();
         }
         return sum;
+    }
+
+    static long bytesOn(Path volume, List<Path> entries) {
+        return bytes(entries.stream().filter(entry -> entry.startsWith(volume)).toList());
     }
 
     static void delete(Path directory) throws IOException {

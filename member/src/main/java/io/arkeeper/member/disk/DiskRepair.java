@@ -42,6 +42,7 @@ public final class DiskRepair {
      * takes the identity of the ensemble that fills it.
      */
     public void resync(MemberIdentity self) {
+        DiskFailures.writing(paths.root(), new RoomForRepair(paths)::deleteOldFiles);
         resync(self, false);
     }
 
@@ -76,8 +77,8 @@ public final class DiskRepair {
      * <p>The copy is complete before anything else is written.
      */
     public void reform(MemberIdentity self, DiskOrder.Reform order, EnsembleConfig config) {
+        backUp(order);
         DiskFailures.writing(paths.root(), () -> {
-            copies.backUp(order);
             DurableFile.createFolders(paths.conf());
             long accepted = Math.max(survey.acceptedEpoch(), order.epoch());
             if (order.skipped().isEmpty() && order.lastGood().isEmpty()) {
@@ -94,8 +95,18 @@ public final class DiskRepair {
         });
     }
 
-    /** Bytes that {@link #reform} copies. */
-    public long backupSize() {
-        return copies.size();
+    /** The first step of {@link #reform}, once for each order. After a failure, the database is still the same. */
+    public void backUp(DiskOrder.Reform order) {
+        DiskFailures.writing(paths.root(), () -> {
+            if (!copies.hasBackup(order)) {
+                copies.deleteUnfinishedBackup();
+                new RoomForRepair(paths).makeForRecovery();
+                try {
+                    copies.backUp(order);
+                } finally {
+                    copies.deleteUnfinishedBackup();
+                }
+            }
+        });
     }
 }

@@ -52,6 +52,10 @@ public final class RestoreFiles {
         return DurableFile.createFolders(prepared.resolve(ensemble.value()));
     }
 
+    long preparedBytes() {
+        return DatabaseCopies.bytes(List.of(prepared));
+    }
+
     public void discard() throws IOException {
         DatabaseCopies.delete(prepared);
     }

@@ -8,7 +8,6 @@ import io.arkeeper.member.storage.OldFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Makes sure that a volume can keep its database as a copy, and still take the leader's data beside it. */
 public final class RoomForCopy {
@@ -33,7 +32,7 @@ public final class RoomForCopy {
         DiskFailures.writing(
                 paths.root(),
                 () -> new OldFiles(paths.database()).deletable().forEach(old -> deletable.add(old.file())));
-        Verdict share = copies.mayAdd();
+        Verdict share = copies.mayAdd(List.of());
         return share.yes() ? fits(treeBytes, deletable) : share;
     }
 
@@ -62,39 +61,37 @@ public final class RoomForCopy {
 
     /** Deletes the oldest disposable copy if a volume needs its room. Returns whether it did. */
     public boolean releaseIfLow() {
-        if (volumes().stream().noneMatch(this::needsRoomOfCopies)) {
+        if (copies.volumes().stream().noneMatch(this::needsRoomOfCopies)) {
             return false;
         }
-        DiskFailures.writing(paths.root(), copies::deleteDisposable);
+        release();
         return true;
+    }
+
+    /** What the disposable copies take of this volume. */
+    public long disposableBytes(DiskSpace space) {
+        return DatabaseCopies.bytesOn(Path.of(space.volume()), copies.disposable());
+    }
+
+    /** Deletes the oldest disposable copy, on all volumes. */
+    public void release() {
+        DiskFailures.writing(paths.root(), copies::deleteDisposable);
     }
 
     /** A volume may be a folder on a large disk that others fill. Deleting a small copy would gain nothing there. */
     private boolean needsRoomOfCopies(Path volume) {
         DiskSpace space = VolumeSpace.of(volume);
         return new VolumeBudget(space, space.totalBytes()).isLow(0)
-                && bytesOn(volume, copies.disposable()) > space.freeBytes() / 100;
-    }
-
-    private static long bytesOn(Path volume, List<Path> entries) {
-        return DatabaseCopies.bytes(
-                entries.stream().filter(entry -> entry.startsWith(volume)).toList());
+                && DatabaseCopies.bytesOn(volume, copies.disposable()) > space.freeBytes() / 100;
     }
 
     private long disposableCopies() {
         return copies.disposable().stream().map(Path::getFileName).distinct().count();
     }
 
-    private List<Path> volumes() {
-        return Stream.concat(Stream.of(paths.root()), paths.txnLog().stream()).toList();
-    }
-
     private Verdict fits(long treeBytes, List<Path> deletable) {
-        for (Path volume : volumes()) {
-            DiskSpace now = VolumeSpace.of(volume);
-            long gained = bytesOn(volume, deletable);
-            DiskSpace then =
-                    new DiskSpace(now.volume(), Math.min(now.totalBytes(), now.freeBytes() + gained), now.totalBytes());
+        for (Path volume : copies.volumes()) {
+            DiskSpace then = VolumeSpace.without(volume, deletable);
             long snapshot = volume.equals(paths.root()) ? treeBytes : 0;
             if (!then.mayStart(snapshot).yes() || new VolumeBudget(then, 0).maxSnapshot() < snapshot) {
                 return Verdict.no(

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The free space of the member's volumes. */
@@ -37,15 +39,26 @@ public final class VolumeSpace {
         }
     }
 
+    /** The space of a volume once these files and folders are deleted. */
+    static DiskSpace without(Path volume, List<Path> deleted) {
+        DiskSpace now = of(volume);
+        long free = now.freeBytes() + DatabaseCopies.bytesOn(volume, deleted);
+        return new DiskSpace(now.volume(), Math.min(now.totalBytes(), free), now.totalBytes());
+    }
+
     /** Whether there is enough space to start; the reason of a no says what is missing. */
     public Verdict mayStart() {
+        return lacking().values().stream().findFirst().orElseGet(() -> Verdict.yes("there is room"));
+    }
+
+    /** The volumes with too little space to start, the data's first. */
+    public Map<DiskSpace, Verdict> lacking() {
         long snapshot = survey.newestSnapshotBytes();
         List<DiskSpace> all = ofEach();
-        return all.stream()
-                .map(space -> space.mayStart(space.equals(all.getFirst()) ? snapshot : 0))
-                .filter(verdict -> !verdict.yes())
-                .findFirst()
-                .orElseGet(() -> Verdict.yes("there is room"));
+        Map<DiskSpace, Verdict> lacking = new LinkedHashMap<>();
+        all.forEach(space -> lacking.put(space, space.mayStart(space.equals(all.getFirst()) ? snapshot : 0)));
+        lacking.values().removeIf(Verdict::yes);
+        return lacking;
     }
 
     /** How much of the data's volume is used, and by how many files. */

@@ -7,6 +7,7 @@ import io.arkeeper.core.database.DatabaseFacts;
 import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.recovery.CopyList;
 import io.arkeeper.core.recovery.RecoveryOrder;
+import io.arkeeper.core.recovery.RepairRoom;
 import io.arkeeper.core.report.ApplicationsReport;
 import io.arkeeper.core.report.EarlierLogins;
 import io.arkeeper.core.report.EnsembleReport;
@@ -189,6 +190,7 @@ public final class MemberHttp implements AutoCloseable {
                 new Repair(member.context(), member.disk(), member.adoption()::current, member.applyFailures()::last);
         control.on("GET", DatabaseFacts.PATH, body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
                 .on("GET", CopyList.PATH, body -> HttpAnswer.json(JSON.std.asString(repair.copies())))
+                .on("GET", RepairRoom.PATH, _ -> json(repair.room(), "it has not checked its volume yet"))
                 .on("POST", "/resync", body -> ordered(repair.resync(body), stop))
                 .on("POST", RecoveryOrder.PATH, body -> ordered(repair.recover(body), stop));
     }

@@ -8,6 +8,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.disk.DiskFinding;
 import io.arkeeper.core.forming.Forming;
 import io.arkeeper.core.forming.PeerStatement;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.healing.OwnResync;
@@ -75,6 +76,18 @@ public final class OrderExecution {
             return;
         }
         status.enter(MemberState.CHECKING_DISK, "copies its database before it forms the ensemble again");
+        try {
+            disk.repair().backUp(order);
+        } catch (MemberFailure e) {
+            if (begun) {
+                throw e;
+            }
+            LOG.error(
+                    "does not form the ensemble again, because its copy failed: {}; then run 'arkeeper recover' again",
+                    e.getMessage());
+            disk.orders().forget();
+            return;
+        }
         disk.repair().reform(self, order, alone);
         LOG.info(
                 "forms the ensemble again from its own disk, as the only voter of configuration 0x{}",

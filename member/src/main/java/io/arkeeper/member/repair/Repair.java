@@ -16,6 +16,7 @@ import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.recovery.CopyList;
 import io.arkeeper.core.recovery.CopyList.Copy;
 import io.arkeeper.core.recovery.RecoveryOrder;
+import io.arkeeper.core.recovery.RepairRoom;
 import io.arkeeper.core.recovery.Resync;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
@@ -24,6 +25,7 @@ import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.common.Versions;
 import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.disk.RoomForRepair;
 import io.arkeeper.member.peers.PeerReport;
 import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.status.MemberContext;
@@ -113,7 +115,9 @@ public final class Repair {
     }
 
     private Optional<Verdict> tooManyCopies() {
-        return disk.get().map(own -> own.copies().mayAdd()).filter(room -> !room.yes());
+        return disk.get()
+                .map(own -> new RoomForRepair(own.paths()).mayAddCopy())
+                .filter(room -> !room.yes());
     }
 
     /** The copies of earlier data on its volumes, and why it would refuse another. */
@@ -124,6 +128,13 @@ public final class Repair {
                         copies.stream().map(Repair::inSeconds).toList(),
                         tooManyCopies().map(Verdict::reason))
                 .toMap();
+    }
+
+    /** What its volumes have room for; empty before they are locked. May read the whole database. */
+    public Optional<RepairRoom> room() throws IOException {
+        return disk.get().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RoomForRepair(disk.get().orElseThrow().paths()).foresee());
     }
 
     private static Copy inSeconds(Copy copy) {
@@ -215,8 +226,10 @@ public final class Repair {
 
     private Verdict reform(RecoveryOrder order, List<Long> skipped) {
         DatabaseState state;
+        RepairRoom room;
         try {
             state = state().orElseThrow();
+            room = new RoomForRepair(disk.get().orElseThrow().paths()).foresee(state);
         } catch (IOException e) {
             return Verdict.no("its volume cannot be read (%s); see the node's log".formatted(e));
         }
@@ -228,22 +241,15 @@ public final class Repair {
         if (!state.starts() && !order.damaged()) {
             return Verdict.no("its database is damaged, which the order does not accept; run 'arkeeper recover' again");
         }
-        return tooManyCopies().or(this::missingSpace).orElseGet(() -> {
-            OptionalLong lastGood = state.starts() ? OptionalLong.empty() : OptionalLong.of(state.restorable());
-            disk.get()
-                    .orElseThrow()
-                    .orders()
-                    .give(new DiskOrder.Reform(order.id(), Instant.now(), order.epoch(), skipped, lastGood));
-            return Verdict.yes("copies its database, then forms the ensemble again");
-        });
-    }
-
-    private Optional<Verdict> missingSpace() {
-        long needed = disk.get().orElseThrow().repair().backupSize();
-        long free = disk.get().orElseThrow().space().usage().freeBytes();
-        return free > needed
-                ? Optional.empty()
-                : Optional.of(Verdict.no("the copy of its database takes %d bytes and %d are free; enlarge the volume"
-                        .formatted(needed, free)));
+        return tooManyCopies()
+                .or(() -> room.refusal().or(room::recoveryRefusal).map(Verdict::no))
+                .orElseGet(() -> {
+                    OptionalLong lastGood = state.starts() ? OptionalLong.empty() : OptionalLong.of(state.restorable());
+                    disk.get()
+                            .orElseThrow()
+                            .orders()
+                            .give(new DiskOrder.Reform(order.id(), Instant.now(), order.epoch(), skipped, lastGood));
+                    return Verdict.yes("copies its database, then forms the ensemble again");
+                });
     }
 }

@@ -16,6 +16,7 @@ import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.RestoreFiles;
+import io.arkeeper.member.disk.RoomForRepair;
 import io.arkeeper.member.status.MemberContext;
 import java.io.IOException;
 import java.time.Duration;
@@ -110,7 +111,7 @@ public final class RestoreRequests implements AutoCloseable {
         if (context.status().get().content().isEmpty()) {
             return Verdict.no("it has not checked its volume yet");
         }
-        Verdict room = disk.get().orElseThrow().copies().mayAdd();
+        Verdict room = new RoomForRepair(disk.get().orElseThrow().paths()).mayAddCopy();
         if (!room.yes()) {
             return room;
         }

@@ -16,6 +16,7 @@ import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.DiskFailures;
 import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.disk.RoomForCopy;
 import io.arkeeper.member.healing.EpochCheck;
 import io.arkeeper.member.healing.FileCheck;
 import io.arkeeper.member.healing.TreeComparison;
@@ -30,6 +31,7 @@ import io.arkeeper.member.server.admin.PathMaker;
 import io.arkeeper.member.server.admin.Reconfigurer;
 import io.arkeeper.member.server.admission.QuorumSecurity;
 import io.arkeeper.member.server.process.ProcessContext;
+import io.arkeeper.member.server.store.DisposableCopies;
 import io.arkeeper.member.server.store.LogReaders;
 import io.arkeeper.member.server.store.VolumeKeeper;
 import io.arkeeper.member.status.CurrentStatus;
@@ -103,8 +105,13 @@ public final class RunningMember implements AutoCloseable {
         this.parts = parts;
         status = context.status();
         stop = context.stop();
-        VolumeKeeper volume =
-                new VolumeKeeper(disk.paths().database(), disk.space()::ofEach, this::logReaders, parts.random());
+        RoomForCopy room = new RoomForCopy(disk.paths());
+        VolumeKeeper volume = new VolumeKeeper(
+                disk.paths().database(),
+                disk.space()::ofEach,
+                this::logReaders,
+                new DisposableCopies(room::disposableBytes, room::release),
+                parts.random());
         server = new EmbeddedServer(serverOptions(parts, disk, volume));
         EnsembleIdRecorder recorder = new EnsembleIdRecorder(
                 self,

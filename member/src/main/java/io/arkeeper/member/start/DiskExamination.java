@@ -20,6 +20,7 @@ import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.StopRequest;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ public final class DiskExamination {
     private final Healing healing;
     private final OrderExecution execution;
     private final RandomGenerator random;
+    private final BooleanSupplier anotherServes;
 
     public DiskExamination(MemberContext context, MemberDisk disk, Healing healing, RandomGenerator random) {
         this.healing = healing;
@@ -51,6 +53,8 @@ public final class DiskExamination {
         this.stop = context.stop();
         this.execution = new OrderExecution(context, disk, new OwnResync(healing, disk));
         this.random = random;
+        this.anotherServes = () -> context.reports().values().stream()
+                .anyMatch(peer -> peer.statement().serves());
     }
 
     /**
@@ -125,7 +129,7 @@ public final class DiskExamination {
 
     /** Nothing is written before there is enough space; no means that the member was stopped meanwhile. */
     private boolean awaitSpace() {
-        FullVolume volume = new FullVolume(settings, disk);
+        FullVolume volume = new FullVolume(settings, disk, anotherServes);
         while (!stop.isGiven()) {
             Verdict space = volume.mayStart();
             if (space.yes()) {

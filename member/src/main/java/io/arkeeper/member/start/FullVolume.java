@@ -17,10 +17,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes room on a volume that is too full to start: first it deletes old files, then it runs a {@link Compaction}. */
+/** Makes room on a volume that is too full to start: first it deletes disposable copies and old files, then it runs a {@link Compaction}. */
 final class FullVolume {
 
     private static final Logger LOG = LoggerFactory.getLogger(FullVolume.class);
@@ -28,9 +29,12 @@ final class FullVolume {
     private final MemberSettings settings;
     private final MemberDisk disk;
     private final DatabaseFiles files;
+    private final BooleanSupplier anotherServes;
     private long triedWith = Long.MIN_VALUE; // free bytes
 
-    FullVolume(MemberSettings settings, MemberDisk disk) {
+    /** @param anotherServes asks whether another member serves as part of a quorum */
+    FullVolume(MemberSettings settings, MemberDisk disk, BooleanSupplier anotherServes) {
+        this.anotherServes = anotherServes;
         this.settings = settings;
         this.disk = disk;
         this.files = disk.paths().database();
@@ -50,7 +54,7 @@ final class FullVolume {
 
     /** After a failure it tries again only once there is more space, because each attempt reads the whole database. */
     void makeRoom() {
-        if (!disk.survey().hasDatabase() || new RoomForCopy(disk.paths()).releaseIfLow() || free() <= triedWith) {
+        if (deleteCopy() || !disk.survey().hasDatabase() || free() <= triedWith) {
             return;
         }
         try {
@@ -69,6 +73,19 @@ final class FullVolume {
                     e.getMessage());
         }
         triedWith = free() + disk.space().ofEach().getFirst().reserve() / 4;
+    }
+
+    /** Until the volume is refilled, a disposable copy may be all that is left of the data, unless a quorum serves. */
+    private boolean deleteCopy() {
+        RoomForCopy room = new RoomForCopy(disk.paths());
+        boolean isRefilled = disk.survey().hasDatabase() && !disk.survey().hasIncompleteCopy();
+        if (disk.space().lacking().keySet().stream().noneMatch(space -> room.disposableBytes(space) > 0)
+                || !(isRefilled || anotherServes.getAsBoolean())) {
+            return false;
+        }
+        room.release();
+        LOG.info("deleted the oldest copy of damaged files, because its volume needs the room");
+        return true;
     }
 
     private long free() {

@@ -117,7 +117,7 @@ public final class OldFiles {
     }
 
     /** The files that no start from this snapshot needs, the snapshots first. */
-    private List<Named> before(long snapshot) throws IOException {
+    public List<Named> before(long snapshot) throws IOException {
         List<Named> logs = files.listLogs();
         long needed = DatabaseFiles.startOfLogWith(snapshot, logs);
         return Stream.concat(

@@ -5,6 +5,7 @@ import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
 import io.arkeeper.cli.operation.repair.MemberCopies;
+import io.arkeeper.cli.operation.repair.MemberRooms;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
@@ -55,6 +56,7 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
         copies.requireKept(checked);
         try {
             prepared = prepare(request);
+            new MemberRooms(members.client(), listener).requireForRestore(source, checked);
             guard.require(guard.loss(prepared));
             listener.showAndRequire(
                     "All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/), and stays until you delete it."

@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 final class MemberDisks {
 
     // the member reads all data, maybe from a slow disk
-    private static final Duration TO_READ_A_DISK = Duration.ofMinutes(30);
+    static final Duration TO_READ_A_DISK = Duration.ofMinutes(30);
 
     private final Ensemble client;
 

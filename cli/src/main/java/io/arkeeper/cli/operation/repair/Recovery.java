@@ -76,6 +76,7 @@ public final class Recovery {
                     case Reform planned -> planned;
                 };
         requireCopiesKept(reform);
+        requireAble(reform);
         listener.showAndRequire(consequence(reform));
         carryOut(reform, unapplied.of(reform.from().pod()).size());
         return reform;
@@ -100,6 +101,19 @@ public final class Recovery {
                 .toList());
     }
 
+    private void requireAble(Reform reform) {
+        MemberReport chosen = self(reform.from().pod());
+        List<MemberReport> others =
+                reform.setAside().stream().map(disk -> self(disk.pod())).toList();
+        MemberCopies.refuse(Stream.concat(Stream.of(chosen), others.stream())
+                .filter(MemberReport::isAdopting)
+                .map(member ->
+                        "%s takes over an old ensemble; continue with 'arkeeper adopt', or add --abort to that. Nothing was changed"
+                                .formatted(member.name()))
+                .toList());
+        new MemberRooms(client, listener).requireForRecovery(chosen, others);
+    }
+
     private static String consequence(Reform reform) {
         List<String> lines = new ArrayList<>();
         lines.add("");
@@ -111,6 +125,7 @@ public final class Recovery {
                             reform.setAside().stream().map(DiskSummary::pod).collect(Collectors.joining(", ")),
                             reform.setAside().size() == 1 ? "its volume" : "their volumes"));
         }
+        lines.add("Where room is short, these copies lack the old snapshots and logs that no start needs.");
         lines.add("The others are synced from it and get their votes back one by one.");
         lines.add("Writes that only the lost disks had acknowledged are lost.");
         reform.losses().forEach(loss -> lines.add("LOST: " + loss + "."));

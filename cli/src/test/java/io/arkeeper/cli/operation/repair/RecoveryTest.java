@@ -32,6 +32,7 @@ final class RecoveryTest {
 
         private final Map<String, String> contents = new TreeMap<>();
         private final Map<String, String> disks = new TreeMap<>();
+        private final Map<String, HttpGet.Answer> rooms = new TreeMap<>();
         private final List<String> orders = new ArrayList<>();
         private String leader = "";
         private String refusing = "";
@@ -78,7 +79,9 @@ final class RecoveryTest {
 
         @Override
         public HttpGet.Answer getControl(String pod, int controlPort, String path, Duration timeout) {
-            return new HttpGet.Answer(200, disks.get(pod));
+            return path.equals("/room")
+                    ? rooms.getOrDefault(pod, new HttpGet.Answer(404, "nothing at this path")) // as version 0.5.0
+                    : new HttpGet.Answer(200, disks.get(pod));
         }
 
         @Override
@@ -155,6 +158,29 @@ final class RecoveryTest {
 
         assertThatThrownBy(() -> recovery.run(found, NO_CHOICES, Optional.empty()))
                 .hasMessage("zk-4 no longer answers; run the same command again");
+        assertThat(members.orders).isEmpty();
+    }
+
+    @Test
+    void eachMemberThatLacksRoomIsNamedBeforeAnyRequestIsSent() {
+        members.holding("zk-1", 3, "0x300000009").holding("zk-4", 4, "0x400000002");
+        members.rooms.put("zk-1", new HttpGet.Answer(200, "{\"takesBytes\": 2097152}"));
+        members.rooms.put(
+                "zk-4", new HttpGet.Answer(200, "{\"treeBytes\": 3145728, \"recoveryRefusal\": \"it lacks room\"}"));
+
+        assertThatThrownBy(this::recover)
+                .hasMessageContainingAll(
+                        "zk-4: it lacks room. Nothing was changed",
+                        "zk-1: beside its present data, its volumes have room for 2.0 MiB, and the new data take 3.0 MiB");
+        assertThat(members.orders).isEmpty();
+    }
+
+    @Test
+    void aMemberThatCannotCheckItsRoomStopsTheRecovery() {
+        members.holding("zk-1", 3, "0x300000009").holding("zk-4", 4, "0x400000002");
+        members.rooms.put("zk-4", new HttpGet.Answer(0, "connection reset"));
+
+        assertThatThrownBy(this::recover).hasMessageContaining("zk-4 does not tell whether its volumes have room");
         assertThat(members.orders).isEmpty();
     }
 

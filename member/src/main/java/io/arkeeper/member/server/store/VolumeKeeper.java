@@ -2,6 +2,7 @@ package io.arkeeper.member.server.store;
 
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.core.disk.VolumeBudget;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.OldFiles;
 import io.arkeeper.member.storage.SnapshotWriter;
@@ -56,6 +57,7 @@ public final class VolumeKeeper {
     private final DatabaseFiles files;
     private final Supplier<List<DiskSpace>> volumes;
     private final Supplier<LogReaders> readers;
+    private final DisposableCopies copies;
     private final OldFiles old;
     private final double chance;
     private final ReentrantLock lock = new ReentrantLock();
@@ -67,10 +69,20 @@ public final class VolumeKeeper {
     private volatile long maxUnapplied = Long.MAX_VALUE;
     private volatile VolumeBudget others = new VolumeBudget(new DiskSpace("", 0, 0), 0);
     private volatile long snapshotAfter = Long.MAX_VALUE;
+    private boolean hasTree; // guarded by the lock: whether it has begun a snapshot
     // Only the thread that writes the log uses these three.
     private long step;
     private long inFile;
     private boolean claimed;
+
+    /** For volumes without disposable copies. */
+    public VolumeKeeper(
+            DatabaseFiles files,
+            Supplier<List<DiskSpace>> volumes,
+            Supplier<LogReaders> readers,
+            RandomGenerator random) {
+        this(files, volumes, readers, DisposableCopies.NONE, random);
+    }
 
     /**
      * @param volumes returns the space of the data's volume, and then that of the log's, if it has one
@@ -80,7 +92,9 @@ public final class VolumeKeeper {
             DatabaseFiles files,
             Supplier<List<DiskSpace>> volumes,
             Supplier<LogReaders> readers,
+            DisposableCopies copies,
             RandomGenerator random) {
+        this.copies = copies;
         this.files = files;
         this.volumes = volumes;
         this.readers = readers;
@@ -205,6 +219,7 @@ public final class VolumeKeeper {
         }
         lock.lock();
         try {
+            hasTree = true;
             makeRoom();
             long before = treeBytes();
             sinceSnapshot.set(0);
@@ -225,15 +240,33 @@ public final class VolumeKeeper {
             LogReaders backup = readers.get();
             long archived = backup.archivedZxid();
             old.deleteWhile(() -> measure().any(VolumeBudget::isLow, nextSnapshot()), archived);
+            // Until a leader sends its tree, the copy may be all that is left of the data.
+            if (hasTree || files.newestSnapshot().isPresent()) {
+                deleteCopies();
+            }
             if (archived != Long.MAX_VALUE && measure().ofLog(VolumeBudget::isLow, nextSnapshot())) {
                 backup.hurry();
                 old.deleteWhile(() -> measure().ofLog(VolumeBudget::isShort, nextSnapshot()), Long.MAX_VALUE)
                         .ifPresent(backup::lost);
             }
-        } catch (IOException e) {
+        } catch (IOException | MemberFailure e) {
             LOG.warn("cannot delete old snapshots and logs ({})", e.toString());
         }
         return setLimits();
+    }
+
+    private void deleteCopies() {
+        while (needsRoomOfCopies(measure())) {
+            copies.deleteOldest().run();
+            LOG.info("deleted the oldest copy of damaged files, because its volume needs the room");
+        }
+    }
+
+    private boolean needsRoomOfCopies(Budgets now) {
+        return now.any(
+                (budget, snapshot) ->
+                        budget.isShort(snapshot) && copies.bytesOn().applyAsLong(budget.space()) > 0,
+                nextSnapshot());
     }
 
     /** Only while no other thread makes room: a file that is deleted during a measurement counts as another's. */
@@ -261,13 +294,16 @@ public final class VolumeKeeper {
                         - SnapshotWriter.unfinished(files.snapshots()).toFile().length());
     }
 
+    private VolumeBudget budget(DiskSpace space, long databaseBytes) {
+        return new VolumeBudget(space, databaseBytes + copies.bytesOn().applyAsLong(space));
+    }
+
     private Budgets measure() {
         try {
             List<DiskSpace> spaces = volumes.get();
             boolean separate = spaces.size() > 1;
-            VolumeBudget data =
-                    new VolumeBudget(spaces.getFirst(), files.snapshotBytes() + (separate ? 0 : files.logBytes()));
-            VolumeBudget log = separate ? new VolumeBudget(spaces.getLast(), files.logBytes()) : data;
+            VolumeBudget data = budget(spaces.getFirst(), files.snapshotBytes() + (separate ? 0 : files.logBytes()));
+            VolumeBudget log = separate ? budget(spaces.getLast(), files.logBytes()) : data;
             snapshotAfter = data.takes(nextSnapshot()) ? log.logBetweenSnapshots(chance) : Long.MAX_VALUE;
             return new Budgets(data, log);
         } catch (IOException e) {

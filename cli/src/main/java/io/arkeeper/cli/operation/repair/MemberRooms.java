@@ -1,0 +1,96 @@
+package io.arkeeper.cli.operation.repair;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.ensemble.Ensemble;
+import io.arkeeper.cli.ensemble.HttpGet;
+import io.arkeeper.cli.failure.CommandFailure;
+import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.operation.Listener;
+import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.json.UnusableContent;
+import io.arkeeper.core.recovery.RepairRoom;
+import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.report.TreeSize;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Checks that each member has room for its part of a repair, before the first one changes anything. Each method throws a
+ * {@link CommandFailure} that names all members without room.
+ */
+public record MemberRooms(Ensemble client, Listener listener) {
+
+    private static final int UNKNOWN_PATH = 404;
+    private static final int HALF_PERCENT = 50;
+
+    void requireForRecovery(MemberReport chosen, List<MemberReport> others) {
+        Optional<RepairRoom> room = ask(chosen);
+        List<String> problems = new ArrayList<>();
+        room.flatMap(own -> own.refusal().or(own::recoveryRefusal))
+                .ifPresent(why -> problems.add(problem(chosen, why)));
+        problems.addAll(problems(others, room.map(RepairRoom::treeBytes).orElse(0L)));
+        MemberCopies.refuse(problems);
+    }
+
+    /**
+     * Both sizes of the tree are upper bounds: the member's own counts its logs, and the others' is not compressed.
+     *
+     * @param ofOthers the tree of another member that serves
+     */
+    void requireForResync(MemberReport member, Supplier<Optional<TreeSize>> ofOthers) {
+        MemberCopies.refuse(ask(member)
+                .filter(room -> room.refusalOf(room.treeBytes()).isPresent())
+                .flatMap(room ->
+                        room.refusalOf(ofOthers.get().map(TreeSize::storedBytes).orElse(0L)))
+                .map(why -> List.of(problem(member, why)))
+                .orElse(List.of()));
+    }
+
+    /** @param source has replayed the backup onto its volume, and writes another snapshot once it leads */
+    public void requireForRestore(MemberReport source, List<MemberReport> all) {
+        MemberCopies.refuse(
+                problems(all, ask(source).map(RepairRoom::restoredBytes).orElse(0L)));
+    }
+
+    private List<String> problems(List<MemberReport> members, long snapshotBytes) {
+        return members.stream()
+                .flatMap(member -> ask(member).flatMap(room -> room.refusalOf(snapshotBytes)).stream()
+                        .map(why -> problem(member, why)))
+                .toList();
+    }
+
+    private static String problem(MemberReport member, String why) {
+        return "%s: %s. Nothing was changed".formatted(member.name(), why);
+    }
+
+    /** Empty for a member of an earlier version. */
+    private Optional<RepairRoom> ask(MemberReport member) {
+        HttpGet.Answer answer = client.getControl(
+                member.name(), Ensemble.controlPort(member), RepairRoom.PATH, MemberDisks.TO_READ_A_DISK);
+        if (answer.status() == UNKNOWN_PATH) {
+            member.disk()
+                    .usage()
+                    .filter(usage -> usage.usedPercent() > HALF_PERCENT)
+                    .ifPresent(usage -> listener.warning(
+                            "%s is too old to check its room first, and its volume is %d%% full; if it then lacks room, enlarge the volume"
+                                    .formatted(member.name(), usage.usedPercent())));
+            return Optional.empty();
+        }
+        String failure = answer.body().strip();
+        try {
+            if (answer.isSuccess()) {
+                return Optional.of(
+                        Tree.of("room", JSON.std.mapFrom(answer.body())).as(RepairRoom.class));
+            }
+        } catch (IOException | UnusableContent e) {
+            failure = e.getMessage();
+        }
+        throw new CommandFailure(
+                ExitCode.NOT_RUNNING,
+                "%s does not tell whether its volumes have room (%s); run the same command again. Nothing was changed"
+                        .formatted(member.name(), failure));
+    }
+}

@@ -76,7 +76,9 @@ final class HealingWhileRunningST {
                 assertThat(Children.at(ensemble.clients(), "/after-" + fault)).isEqualTo(30);
             }
             assertThat(ensemble.sum("arkeeper_repairs_total{kind=\"damaged-while-running\"}"))
-                    .isEqualTo(repairs);
+                    .isEqualTo(repairs - 1);
+            assertThat(ensemble.sum("arkeeper_repairs_total{kind=\"files-missing\"}"))
+                    .isEqualTo(1);
         }
     }
 

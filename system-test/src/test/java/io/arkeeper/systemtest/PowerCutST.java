@@ -142,6 +142,20 @@ final class PowerCutST {
         startAndCheck();
     }
 
+    /** The last writes may be lost then, as in plain ZooKeeper. The member syncs each new log, so it must sync the one before. */
+    @ParameterizedTest
+    @CsvSource({"snapCount: 100", "txnLogSizeLimitInKb: 16"})
+    void soonAfterANewLog_withoutForceSync(String newLogs) throws Exception {
+        startWithWrites(FileSystem.EXT4, 1, "extraConfig: {forceSync: 'no', preAllocSize: 8, %s}".formatted(newLogs));
+        eventually("new logs", () -> ensemble.files(ensemble.pod(0)).listLogs().size() > 3);
+        breakpoints.set(ensemble.pod(0), new Breakpoint(AFTER_RENAME, "logIndex"));
+
+        cutAtBreakpoint();
+
+        assertThat(ensemble.check(ensemble.pod(0)).firstDamage()).isEmpty();
+        start(ensemble.names());
+    }
+
     /** A sync of the log then commits nothing of the snapshots' volume. */
     @ParameterizedTest
     @CsvSource("XFS")

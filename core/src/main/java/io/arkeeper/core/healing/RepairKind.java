@@ -10,6 +10,8 @@ public enum RepairKind implements Labelled {
     DAMAGED_AT_START("damaged-at-start"),
     /** A file was damaged while it ran, so it wrote a snapshot from its memory. */
     DAMAGED_WHILE_RUNNING("damaged-while-running"),
+    /** Files were deleted while it ran, so it wrote a snapshot from its memory. That says nothing about its disk. */
+    FILES_MISSING("files-missing"),
     /** Its tree differed from that of a majority, so it took a full copy. */
     DATA_DIFFERED("data-differed");
 

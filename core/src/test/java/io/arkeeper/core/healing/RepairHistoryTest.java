@@ -29,6 +29,18 @@ final class RepairHistoryTest {
     }
 
     @Test
+    void snapshotsForMissingFilesUseNoAllowance_andOnlyTheLastIsListed() {
+        RepairHistory history = daysAgo(6, 3);
+        for (int i = 0; i < 5; i++) {
+            history = history.with(RepairKind.FILES_MISSING, "a reason", NOW);
+        }
+
+        assertThat(history.allowsAnother(HealingSettings.DEFAULT, NOW).yes()).isTrue();
+        assertThat(history.recent()).hasSize(3);
+        assertThat(history.totals()).containsEntry("files-missing", 5L);
+    }
+
+    @Test
     void oldRepairsAreOnlyCounted() {
         RepairHistory history = daysAgo(300, 200, 100, 0);
 

@@ -17,10 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -34,12 +32,10 @@ public final class FileCheck implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FileCheck.class);
     private static final Duration TURN_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
-    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Healing healing;
     private final StopRequest stop;
-    private final OwnResync commands;
+    private final RepairFromMemory repair;
     private final RoomForCopy room;
     private final DatabaseFiles files;
     private final Supplier<Optional<LiveDatabase>> database;
@@ -56,7 +52,7 @@ public final class FileCheck implements AutoCloseable {
             Healing healing, MemberDisk disk, Supplier<Optional<LiveDatabase>> database, RandomGenerator random) {
         this.healing = healing;
         this.stop = healing.context().stop();
-        this.commands = new OwnResync(healing, disk);
+        this.repair = new RepairFromMemory(healing, new OwnResync(healing, disk));
         this.room = new RoomForCopy(disk.paths());
         this.files = disk.paths().database();
         this.database = database;
@@ -97,8 +93,13 @@ public final class FileCheck implements AutoCloseable {
         } catch (IOException e) {
             LOG.atLevel(e instanceof NoSuchFileException ? Level.DEBUG : Level.WARN) // a purge has deleted it
                     .log("the check or the repair of its files failed, and is repeated: {}", e.toString());
-            nextNanos = System.nanoTime() + Math.min(interval.toNanos(), RETRY_INTERVAL.toNanos());
+            checkAgainSoon();
         }
+    }
+
+    private void checkAgainSoon() {
+        Duration interval = healing.settings().checkInterval();
+        nextNanos = System.nanoTime() + Math.min(interval.toNanos(), RETRY_INTERVAL.toNanos());
     }
 
     private void check(LiveDatabase live) throws IOException {
@@ -106,11 +107,15 @@ public final class FileCheck implements AutoCloseable {
         if (!first.isEmpty()) {
             stop.pause(TURN_INTERVAL); // a purge, a new epoch or a write in progress can look like damage
         }
-        confirmed = first.isEmpty()
-                ? first
-                : read(live).stream()
-                        .filter(second -> first.stream().anyMatch(second::repeats))
-                        .toList();
+        boolean lackedFiles = !first.isEmpty() && !live.missingFiles().isEmpty();
+        List<Finding> second = first.isEmpty() || lackedFiles ? List.of() : read(live);
+        if (lackedFiles || (!second.isEmpty() && !live.missingFiles().isEmpty())) {
+            checkAgainSoon(); // MissingFileCheck repairs that first
+            return;
+        }
+        confirmed = second.stream()
+                .filter(found -> first.stream().anyMatch(found::repeats))
+                .toList();
         stray = confirmed.stream()
                 .filter(finding -> finding.kind() == Finding.Kind.STRAY_FILE)
                 .findFirst()
@@ -144,14 +149,8 @@ public final class FileCheck implements AutoCloseable {
         if (stray.isPresent()) {
             return Verdict.no("that file may be a user's; move it elsewhere");
         }
-        if (healing.ownTreeIsInDoubt()) {
-            return Verdict.no("its tree differs from those of other members");
-        }
-        return Stream.<Supplier<Verdict>>of(healing::allowsAnother, commands::isFreeOfCommands, live::maySave)
-                .map(Supplier::get)
-                .filter(verdict -> !verdict.yes())
-                .findFirst()
-                .orElseGet(() -> Verdict.yes("it may write a snapshot"));
+        Verdict allowed = healing.allowsAnother();
+        return allowed.yes() ? repair.isSafe(live) : allowed;
     }
 
     private Verdict repair(LiveDatabase live, String damage) throws IOException {
@@ -160,12 +159,13 @@ public final class FileCheck implements AutoCloseable {
             return allowed;
         }
         long rolledAt = live.rollLog();
-        if (!await(() -> live.applied() >= rolledAt)) {
-            return Verdict.no("the last transactions of its log are not committed yet");
+        if (!repair.await(() -> live.applied() >= rolledAt)) {
+            return RepairFromMemory.NOT_COMMITTED;
         }
-        await(() -> live.archived() >= rolledAt); // a backup that is down gets a gap rather than delay the repair
+        repair.await(
+                () -> live.archived() >= rolledAt); // a backup that is down gets a gap rather than delay the repair
         if (stop.isGiven() || !mayRepair(live).yes() || !live.replace(confirmed, rolledAt)) {
-            return Verdict.no("its data changed during the repair");
+            return RepairFromMemory.CHANGED;
         }
         healing.record(
                 RepairKind.DAMAGED_WHILE_RUNNING,
@@ -176,14 +176,6 @@ public final class FileCheck implements AutoCloseable {
         return left.isEmpty()
                 ? Verdict.yes("a start would succeed")
                 : Verdict.no("its files are still damaged: " + inWords(left.getFirst()));
-    }
-
-    private boolean await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
-        while (!condition.getAsBoolean() && !stop.isGiven() && System.nanoTime() - deadline < 0) {
-            stop.pause(POLL_INTERVAL);
-        }
-        return condition.getAsBoolean();
     }
 
     @Override

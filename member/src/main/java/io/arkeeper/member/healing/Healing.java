@@ -31,6 +31,7 @@ public final class Healing {
     private volatile RepairHistory history = RepairHistory.NONE;
     private volatile Runnable restart = () -> {};
     private volatile Optional<String> damage = Optional.empty();
+    private volatile Optional<String> missing = Optional.empty();
     private volatile Optional<Long> goodUpTo = Optional.empty(); // of a database that allows no start
     private volatile Optional<String> waiting = Optional.empty();
     private volatile boolean lackedRoom;
@@ -83,7 +84,7 @@ public final class Healing {
                 "MemberRepaired",
                 "%s repaired itself: %s".formatted(context.self().podName(), sentence)));
         file.orElseThrow().write(history);
-        if (isSuspect()) {
+        if (kind != RepairKind.FILES_MISSING && isSuspect()) {
             String suspect = "%s makes no further repair for now: %s"
                     .formatted(context.self().podName(), allowsAnother().reason());
             LOG.error("{}; check the disk, and run 'arkeeper doctor'", suspect);
@@ -102,6 +103,15 @@ public final class Healing {
 
     void damaged(Optional<String> sentence) {
         damage = sentence;
+    }
+
+    /** Apart from {@link #damaged}, because another thread finds it. */
+    void missing(Optional<String> sentence) {
+        missing = sentence;
+    }
+
+    private Optional<String> damageOrMissing() {
+        return damage.or(() -> missing);
     }
 
     void refusedStart(String sentence, long restorable) {
@@ -146,7 +156,7 @@ public final class Healing {
     }
 
     public boolean isDamaged() {
-        return damage.isPresent();
+        return damageOrMissing().isPresent();
     }
 
     public long total(RepairKind kind) {
@@ -164,8 +174,8 @@ public final class Healing {
                 settings().enabled(),
                 history.ofLastWeek(clock.instant()),
                 isSuspect(),
-                damage,
-                waiting.filter(_ -> damage.isPresent() || !groups.isEmpty()),
+                damageOrMissing(),
+                waiting.filter(_ -> isDamaged() || !groups.isEmpty()),
                 goodUpTo.or(() -> database.map(LiveDatabase::applied))
                         .filter(zxid -> zxid >= 0)
                         .map(Zxid::text),

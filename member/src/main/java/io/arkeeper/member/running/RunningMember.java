@@ -19,6 +19,7 @@ import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.RoomForCopy;
 import io.arkeeper.member.healing.EpochCheck;
 import io.arkeeper.member.healing.FileCheck;
+import io.arkeeper.member.healing.MissingFileCheck;
 import io.arkeeper.member.healing.TreeComparison;
 import io.arkeeper.member.membership.LeaderLoop;
 import io.arkeeper.member.membership.PodReadiness;
@@ -74,6 +75,7 @@ public final class RunningMember implements AutoCloseable {
     private final ServerWatch serverWatch;
     private final DiskWatch diskWatch;
     private final FileCheck fileCheck;
+    private final MissingFileCheck missingFiles;
     private final TreeComparison comparison;
     private final EpochCheck epochCheck;
     private final Loop smallestVolume;
@@ -128,6 +130,7 @@ public final class RunningMember implements AutoCloseable {
                 context, server, disk.gauge(), recorder, parts.adoption()::activity, this::endAsForeign);
         diskWatch = new DiskWatch(volume::check, disk.space()::ofEach, status, this::endForSpace);
         fileCheck = new FileCheck(parts.healing(), disk, server::database, parts.random());
+        missingFiles = new MissingFileCheck(parts.healing(), disk, server::database);
         comparison = new TreeComparison(parts.healing(), disk, server::database);
         epochCheck = new EpochCheck(parts.healing(), disk, server::database);
         smallestVolume = SmallestVolume.loop(context, server::leads, volume);
@@ -192,6 +195,7 @@ public final class RunningMember implements AutoCloseable {
         try (serverWatch;
                 diskWatch;
                 fileCheck;
+                missingFiles;
                 comparison;
                 epochCheck;
                 smallestVolume;
@@ -201,6 +205,7 @@ public final class RunningMember implements AutoCloseable {
             serverWatch.start();
             diskWatch.start();
             fileCheck.start();
+            missingFiles.start();
             comparison.start();
             epochCheck.start();
             smallestVolume.start();
@@ -213,6 +218,7 @@ public final class RunningMember implements AutoCloseable {
             server.run();
         }
         if (!stop.isGiven()) {
+            server.endedDatabase().ifPresent(missingFiles::beforeExit);
             throw failure()
                     .orElseGet(() -> new MemberFailure(
                             MemberExit.UNEXPECTED,
@@ -287,6 +293,7 @@ public final class RunningMember implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        server.endedDatabase().ifPresent(missingFiles::beforeExit);
         backup.ifPresent(MemberBackup::close);
         unreachable.close();
     }

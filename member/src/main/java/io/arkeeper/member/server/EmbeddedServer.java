@@ -174,6 +174,13 @@ public final class EmbeddedServer {
         return runningPeer().map(LiveDatabase::new);
     }
 
+    /** What a server that has run and ended still has in its memory. */
+    public Optional<LiveDatabase> endedDatabase() {
+        return Optional.ofNullable(peer)
+                .filter(ended -> ended.getState() == Thread.State.TERMINATED)
+                .map(LiveDatabase::new);
+    }
+
     /** Whether the database was loaded. Nothing is deleted before that, so one that is refused stays as it is. */
     public boolean isLoaded() {
         return runningPeer().isPresent();

@@ -4,22 +4,29 @@ import io.arkeeper.core.Verdict;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.healing.TreeDigests;
 import io.arkeeper.member.server.peer.MemberDatabase;
+import io.arkeeper.member.server.peer.SnapshotFromMemory;
 import io.arkeeper.member.server.store.DigestComparison;
 import io.arkeeper.member.storage.LineageFile;
+import io.arkeeper.member.storage.WritableDatabase;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
+import org.apache.zookeeper.server.quorum.QuorumPeer.SyncMode;
+import org.apache.zookeeper.server.quorum.QuorumPeer.ZabState;
 
 /** The database of a running server, for the member's own repairs. Any thread may use it. */
 public final class LiveDatabase {
 
     private final GuardedPeer peer;
     private final MemberDatabase database;
+    private final SnapshotFromMemory snapshot;
 
     LiveDatabase(GuardedPeer peer) {
         this.peer = peer;
         this.database = peer.database().orElseThrow();
+        this.snapshot = peer.snapshotFromMemory();
     }
 
     /** The last transaction of the tree; -1 for none. */
@@ -59,17 +66,21 @@ public final class LiveDatabase {
         return peer.files().database().lineage();
     }
 
-    /** Whether a snapshot of the tree may replace the files now. */
+    /** See {@link WritableDatabase#missingFiles}. */
+    public List<Path> missingFiles() throws IOException {
+        return peer.files().database().missingFiles();
+    }
+
+    /** Whether a snapshot of the tree may replace the files now. Once the server has ended, it may take the volume's last room. */
     public Verdict maySave() {
-        if (!database.isInitialized() || !database.tree().hasCaughtUp() || database.needsCopy() || applied() < 0) {
-            return Verdict.no("its tree is not complete, because it waits for a leader's copy");
+        Verdict ofTree = snapshot.ofTree();
+        if (!ofTree.yes() || !peer.isAlive()) {
+            return ofTree;
         }
-        if (database.tree().differsSince().isPresent()) {
-            return Verdict.no("its tree differs from the leader's");
+        if (peer.getZabState() == ZabState.SYNCHRONIZATION && peer.getSyncMode() == SyncMode.TRUNC) {
+            return Verdict.no("the leader has cut its log, and still sends transactions");
         }
-        return database.volume().takesSnapshot()
-                ? Verdict.yes("its tree is complete")
-                : Verdict.no("its volume has no room for a snapshot");
+        return database.volume().takesSnapshot() ? ofTree : Verdict.no("its volume has no room for a snapshot");
     }
 
     /** Ends the log's file, and returns its last transaction. */
@@ -77,20 +88,13 @@ public final class LiveDatabase {
         return peer.files().endLog();
     }
 
-    /**
-     * Writes the epochs and a snapshot from memory, and removes the damaged files.
-     *
-     * @param rolledAt from {@link #rollLog}; the tree must have reached it
-     * @return false if the server has replaced its tree meanwhile; no file was removed then
-     */
+    /** See {@link SnapshotFromMemory#replaceDamaged}. */
     public boolean replace(List<Finding> damage, long rolledAt) throws IOException {
-        DigestComparison tree = database.tree();
-        if (!tree.hasCaughtUp()) {
-            return false;
-        }
-        peer.rewriteEpochs();
-        peer.files().database().distrustSnapshots();
-        peer.files().save(tree, database.getSessionWithTimeOuts(), false);
-        return tree.equals(database.tree()) && peer.files().database().drop(damage, rolledAt);
+        return snapshot.replaceDamaged(damage, rolledAt);
+    }
+
+    /** See {@link SnapshotFromMemory#replaceMissing}. */
+    public boolean replaceMissing(long rolledAt) throws IOException {
+        return snapshot.replaceMissing(rolledAt);
     }
 }

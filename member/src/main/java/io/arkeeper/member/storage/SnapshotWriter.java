@@ -1,6 +1,7 @@
 package io.arkeeper.member.storage;
 
 import io.arkeeper.member.server.internals.ZooKeeperFields;
+import io.arkeeper.member.storage.DatabaseFiles.Named;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,6 +48,18 @@ public final class SnapshotWriter extends FileSnap {
         SnapshotWriter writer = new SnapshotWriter(file.getParent());
         DurableFile.replace(
                 file, writer.unfinished, target -> writer.serialize(tree, sessions, target.toFile(), false));
+    }
+
+    /** Like {@link #write}, but the snapshot gets its name only if it can be read back. */
+    static void writeAndRead(Path file, DataTree tree, Map<Long, Integer> sessions) throws IOException {
+        SnapshotWriter writer = new SnapshotWriter(file.getParent());
+        DurableFile.replace(file, writer.unfinished, target -> {
+            writer.serialize(tree, sessions, target.toFile(), false);
+            Named named = new Named(file, 0); // the final name says how it is compressed
+            if (!SnapshotReader.read(named, _ -> FileBytes.open(target)).isSound()) {
+                throw new IOException("the new snapshot %s cannot be read".formatted(target));
+            }
+        });
     }
 
     @Override

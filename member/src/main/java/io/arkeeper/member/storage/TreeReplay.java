@@ -123,7 +123,11 @@ public final class TreeReplay {
     }
 
     private TxnLogEntry apply(byte[] transaction) throws IOException {
-        TxnLogEntry entry = SerializeUtils.deserializeTxn(transaction);
+        return apply(SerializeUtils.deserializeTxn(transaction));
+    }
+
+    /** Applies a transaction that is in memory. */
+    public TxnLogEntry apply(TxnLogEntry entry) {
         TxnHeader header = entry.getHeader();
         if (entry.getTxn() instanceof CreateSessionTxn created) {
             sessions.put(header.getClientId(), created.getTimeOut());

@@ -16,6 +16,7 @@ import io.arkeeper.member.storage.DatabaseFiles.Named;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -39,8 +40,8 @@ public final class WritableDatabase {
     private final DatabaseFiles files;
     private final LineageFile lineage;
     private final Object snapshotLock = new Object();
-    private LogIndex index = LogIndex.EMPTY;
-    private boolean distrustsSnapshots; // guarded by snapshotLock
+    private volatile LogIndex index = LogIndex.EMPTY; // changed under the lock
+    private volatile long newestSnapshot = -1; // the zxid of the one that the next start loads
     private volatile boolean isTruncated; // changed under snapshotLock
 
     public WritableDatabase(DatabaseFiles files) {
@@ -74,6 +75,7 @@ public final class WritableDatabase {
             LogStart.write(files.snapshots(), state.restorable()); // a follower applies before it logs
         }
         replaceIndex(_ -> indexOf(state).inEpoch(epoch));
+        newestSnapshot = state.isEmpty() ? -1 : state.history().after();
         lineage.opened(found, epoch);
         for (LogContent log : state.logs()) {
             if (log.isBlank()) {
@@ -138,7 +140,8 @@ public final class WritableDatabase {
 
     /** Call it once the log's first transaction is written. */
     public void logBegun(long start, long loggedBefore) throws IOException {
-        Directories.force(files.logs().resolve(FileKind.LOG.fileName(start))); // also with forceSync=no
+        forceLog(start); // also with forceSync=no
+        restoreFolders();
         Directories.force(files.logs()); // ZooKeeper syncs a log's content, but not its name
         long oldest =
                 files.listSnapshots().stream().mapToLong(Named::zxid).min().orElse(0);
@@ -147,6 +150,30 @@ public final class WritableDatabase {
                         LogHistory.startOfLogWith(
                                 oldest, List.copyOf(known.logs().keySet())),
                         Long.MAX_VALUE));
+    }
+
+    /** A log that a user has deleted is no failed write: {@link #missingFiles} finds it, and the tree can replace it. */
+    public void forceLog(long start) throws IOException {
+        try {
+            Directories.force(files.logs().resolve(FileKind.LOG.fileName(start)));
+        } catch (NoSuchFileException e) {
+            LOG.debug("{} was deleted", e.getFile());
+        }
+    }
+
+    /** Creates a {@code version-2} that a user has deleted. A missing folder above it may be a volume that is not mounted. */
+    public void restoreFolders() throws IOException {
+        for (Path folder : List.of(files.snapshots(), files.logs())) {
+            if (Files.notExists(folder) && Files.isDirectory(folder.getParent())) {
+                DurableFile.createFolders(folder);
+            }
+        }
+    }
+
+    /** See {@link MissingFiles}. A change of the files during the call can make one seem to be missing, but not in two calls. */
+    public List<Path> missingFiles() throws IOException {
+        long snapshot = newestSnapshot;
+        return snapshot < 0 ? List.of() : MissingFiles.of(files, snapshot, index);
     }
 
     /**
@@ -160,11 +187,12 @@ public final class WritableDatabase {
         synchronized (snapshotLock) {
             long zxid = tree.lastProcessedZxid;
             Path file = SnapshotWriter.file(files.snapshots(), zxid);
+            restoreFolders();
             if (!isCopy && !isTruncated) {
-                if (distrustsSnapshots || !Files.exists(file) || !DatabaseFiles.isSound(file)) {
+                if (!isKnownSound(file)) {
                     SnapshotWriter.write(file, tree, sessions);
-                    distrustsSnapshots = false;
                 }
+                newestSnapshot = Math.max(newestSnapshot, zxid);
                 return file;
             }
             if (isCopy) {
@@ -174,6 +202,7 @@ public final class WritableDatabase {
             LogStart.write(files.snapshots(), zxid);
             lineage.save();
             SnapshotWriter.write(file, tree, sessions);
+            newestSnapshot = zxid;
             replaceIndex(known -> known.withUnlogged(zxid == lastLogged ? Math.min(zxid, known.unlogged()) : zxid));
             for (Named other : files.listSnapshots()) {
                 if (other.zxid() >= zxid && !other.file().equals(file)) {
@@ -186,11 +215,44 @@ public final class WritableDatabase {
         }
     }
 
-    /** The next snapshot is written even if one of its zxid looks sound, because the kernel's cache can hide a bad disk. */
-    public void distrustSnapshots() {
-        synchronized (snapshotLock) {
-            distrustsSnapshots = true;
+    private static boolean isKnownSound(Path snapshot) {
+        try {
+            return Files.exists(snapshot) && DatabaseFiles.isSound(snapshot);
+        } catch (IOException e) {
+            return false;
         }
+    }
+
+    /**
+     * Writes a snapshot even if one of its zxid looks sound, because the kernel's cache can hide a bad disk. It replaces that one
+     * only once it was read back.
+     */
+    public Path rewriteSnapshot(DataTree tree, Map<Long, Integer> sessions) throws IOException {
+        synchronized (snapshotLock) {
+            long zxid = tree.lastProcessedZxid;
+            Path file = SnapshotWriter.file(files.snapshots(), zxid);
+            SnapshotWriter.writeAndRead(file, tree, sessions);
+            newestSnapshot = Math.max(newestSnapshot, zxid);
+            return file;
+        }
+    }
+
+    /**
+     * Notes that no start and no learner may rely on the logs up to this transaction. It deletes nothing.
+     *
+     * @param rolledAt the last transaction of a log that was closed before the newest snapshot, which must reach it
+     */
+    public void forgetLogs(long rolledAt) throws IOException {
+        synchronized (snapshotLock) {
+            forgetLogs(rolledAt, newestSnapshot);
+        }
+    }
+
+    private void forgetLogs(long rolledAt, long snapshot) throws IOException {
+        LogStart.write(files.snapshots(), Math.max(rolledAt, LogStart.read(files.snapshots())));
+        lineage.save();
+        replaceIndex(
+                known -> known.withLogsBetween(rolledAt + 1, Long.MAX_VALUE).withUnlogged(snapshot));
     }
 
     /**
@@ -221,10 +283,7 @@ public final class WritableDatabase {
                         finding.kind() != Finding.Kind.STRAY_FILE && isReplaced(finding.file(), newest, rolledAt))
                 .toList();
         if (replaced.stream().anyMatch(finding -> FileKind.LOG.isPrefixOf(finding.file()))) {
-            replaceIndex(
-                    known -> known.withLogsBetween(rolledAt + 1, Long.MAX_VALUE).withUnlogged(newest.zxid()));
-            LogStart.write(files.snapshots(), Math.max(rolledAt, LogStart.read(files.snapshots())));
-            lineage.save();
+            forgetLogs(rolledAt, newest.zxid());
         }
         boolean hasDeleted = false;
         for (Finding finding : replaced) {
@@ -248,6 +307,7 @@ public final class WritableDatabase {
     /** Removes all later transactions from the logs, which must be closed. It waits for a snapshot that is being written. */
     public void truncate(long zxid) throws IOException {
         synchronized (snapshotLock) {
+            restoreFolders();
             replaceIndex(known -> known.withLogsBetween(0, zxid));
             isTruncated = true;
             for (Named log : files.logsFrom(zxid).reversed()) { // the newest first, so that a power cut leaves no gap

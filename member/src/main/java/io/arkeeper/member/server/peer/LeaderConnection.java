@@ -24,6 +24,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeer;
 public final class LeaderConnection implements AutoCloseable {
 
     private final QuorumPeer peer;
+    private final SnapshotFromMemory snapshot;
     private final PeerParts parts;
     private final long leader;
     private final LeaderAddress address;
@@ -31,7 +32,8 @@ public final class LeaderConnection implements AutoCloseable {
     private long sentUpTo; // the last transaction before UPTODATE
     private List<LearnerBacklog> backlogs = List.of(); // for heap and volume; of the thread that reads from the leader
 
-    public LeaderConnection(QuorumPeer peer, PeerParts parts) {
+    public LeaderConnection(QuorumPeer peer, PeerParts parts, SnapshotFromMemory snapshot) {
+        this.snapshot = snapshot;
         this.peer = peer;
         this.parts = parts;
         this.leader = peer.getCurrentVote().getId();
@@ -67,6 +69,8 @@ public final class LeaderConnection implements AutoCloseable {
     public void synchronizing(QuorumPacket packet) throws IOException {
         if (QuorumAccess.bringsTransaction(packet) || QuorumAccess.activates(packet)) {
             sentUpTo = packet.getZxid();
+        } else if (QuorumAccess.beginsFullCopy(packet)) {
+            snapshot.beforeFullCopy();
         } else if (QuorumAccess.endsSync(packet)) {
             ((MemberDatabase) QuorumAccess.database(peer)).beginTerm(peer.getCurrentEpoch(), sentUpTo);
         }

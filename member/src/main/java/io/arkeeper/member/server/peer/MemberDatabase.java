@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.application.Applications;
+import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.activity.Event;
 import io.arkeeper.member.server.hold.AppliedRequest;
@@ -19,6 +20,7 @@ import io.arkeeper.member.server.watch.WatchLimit;
 import io.arkeeper.member.storage.DamagedDatabase;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.NotApplied;
+import io.arkeeper.member.storage.TreeReplay;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,6 +38,7 @@ import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.DataTree.ProcessTxnResult;
 import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.TxnLogEntry;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Leader.Proposal;
@@ -59,6 +62,8 @@ public final class MemberDatabase extends ZKDatabase {
     private final HeapUse heap;
     private final WatchLimit watchLimit;
     private final DigestSamples digests = new DigestSamples();
+    private final UnappliedTransactions unapplied = new UnappliedTransactions();
+    private final Object treeLock = new Object(); // held while the tree is replaced, or saved for a repair
     private BytesByZxid recent = new BytesByZxid(); // of committedLog, and guarded by its lock
     private volatile long appended;
     private volatile long flushed;
@@ -118,6 +123,7 @@ public final class MemberDatabase extends ZKDatabase {
                             || header.getType() == OpCode.closeSession // can change many znodes
                     ? EventBatch.during(() -> super.processTxn(header, txn, digest))
                     : super.processTxn(header, txn, digest);
+            unapplied.applied(header.getZxid());
             digests.applied(header.getZxid(), dataTree);
             return result;
         } catch (RuntimeException | StackOverflowError e) {
@@ -200,6 +206,7 @@ public final class MemberDatabase extends ZKDatabase {
             snapLog.commit(); // only this closes the earlier files, and deleting an open file frees no space
         }
         if (isTransaction) {
+            unapplied.logged(request);
             appended = request.getHdr().getZxid();
         }
         return isTransaction;
@@ -217,11 +224,13 @@ public final class MemberDatabase extends ZKDatabase {
 
     /**
      * Ends the sync if a snapshot begins or ends after the cut. ZooKeeper would load that snapshot again, with the proposals that
-     * the leader has dropped.
+     * the leader has dropped. It also ends if the files would not give the tree back, which ZooKeeper clears first.
      */
     @Override
     public boolean truncateLog(long zxid) throws IOException {
-        if (files().snapshotsAfter(zxid).isEmpty()) {
+        boolean isBehindSnapshots = files().snapshotsAfter(zxid).isEmpty();
+        boolean reloads = isBehindSnapshots && filesReach(zxid);
+        if (reloads) {
             boolean isCut = super.truncateLog(zxid); // it loads the database again
             if (!isCut || (!needsCopy() && getDataTreeLastProcessedZxid() <= zxid)) {
                 return isCut;
@@ -230,8 +239,33 @@ public final class MemberDatabase extends ZKDatabase {
             return false;
         }
         needsCopyBelow = getDataTreeLastProcessedZxid() + 1;
-        throw new IOException("a snapshot holds proposals after %s, which the leader has dropped; asks for a full copy"
-                .formatted(Zxid.text(zxid)));
+        String why = isBehindSnapshots && !reloads
+                ? "its files cannot give the tree at %s, where the leader has cut the log"
+                : "a snapshot holds proposals after %s, which the leader has dropped";
+        throw new IOException(why.formatted(Zxid.text(zxid)) + "; asks for a full copy");
+    }
+
+    private boolean filesReach(long zxid) {
+        try {
+            DatabaseState state = files().readForStart();
+            return state.starts() && state.restorable() >= zxid;
+        } catch (IOException e) {
+            LOG.warn("its files cannot be read ({})", e.toString());
+            return false;
+        }
+    }
+
+    /** Whether the tree is the result of its last transaction, without parts of later ones or of a copy. */
+    boolean hasWholeTree() {
+        return isInitialized()
+                && tree().hasCaughtUp()
+                && getDataTreeLastProcessedZxid() >= 0
+                && !(needsCopy() && tree().getDigestFromLoadedSnapshot() != null);
+    }
+
+    /** While a thread holds it, the tree and its sessions are not replaced. */
+    Object treeLock() {
+        return treeLock;
     }
 
     /**
@@ -259,16 +293,23 @@ public final class MemberDatabase extends ZKDatabase {
     /** Called before a snapshot of the leader is read, and before the log is cut. */
     @Override
     public void clear() {
-        needsCopyBelow = 0;
         parts.held().dataReplaced();
-        super.clear();
+        clearTree();
+    }
+
+    private void clearTree() {
+        synchronized (treeLock) {
+            needsCopyBelow = 0;
+            unapplied.clear();
+            super.clear();
+        }
     }
 
     /** Called at the start, and again after the leader has cut the log. */
     @Override
     public long loadDataBase() throws IOException {
         try {
-            super.clear(); // for a fresh tree
+            clearTree(); // for a fresh tree
             long zxid = super.loadDataBase();
             var endOfSnapshot = tree().getDigestFromLoadedSnapshot();
             needsCopyBelow = endOfSnapshot == null ? 0 : endOfSnapshot.getZxid();
@@ -283,14 +324,24 @@ public final class MemberDatabase extends ZKDatabase {
         }
     }
 
-    /** Called before each election. */
+    /**
+     * Applies what was logged and not committed, at the end of each term. ZooKeeper would read it from the log, and clear the tree
+     * if that fails.
+     */
     @Override
-    public long fastForwardDataBase() throws IOException {
-        try {
-            return super.fastForwardDataBase();
-        } catch (NotApplied e) {
-            throw reported(e);
+    public long fastForwardDataBase() {
+        TreeReplay replay = new TreeReplay(dataTree, sessionsWithTimeouts);
+        for (TxnLogEntry entry : unapplied.between(getDataTreeLastProcessedZxid(), flushed)) {
+            long zxid = entry.getHeader().getZxid();
+            try {
+                replay.apply(entry);
+            } catch (RuntimeException | StackOverflowError e) {
+                throw reported(new NotApplied(List.of(zxid), e));
+            }
+            unapplied.applied(zxid);
+            addCommittedProposal(new Request(entry.getHeader(), entry.getTxn(), entry.getDigest()));
         }
+        return getDataTreeLastProcessedZxid();
     }
 
     private NotApplied reported(NotApplied failure) {

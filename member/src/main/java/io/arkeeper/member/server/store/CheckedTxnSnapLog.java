@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.common.Time;
 import org.apache.zookeeper.server.DataTree;
@@ -41,6 +42,7 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
     private final LogEntries entries = new LogEntries();
     private volatile long lastLogged;
     private volatile long lastSynced;
+    private volatile OptionalLong neverSynced = OptionalLong.empty(); // the newest log, with forceSync=no
     private volatile Optional<SnapshotContent> loaded = Optional.empty();
     private Optional<NewLog> unsynced = Optional.empty();
 
@@ -88,20 +90,6 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
         return loaded;
     }
 
-    /** Applies what was logged and not committed. Called at the end of each term. */
-    @Override
-    public long fastForwardFromEdits(DataTree tree, Map<Long, Integer> sessions, PlayBackListener listener)
-            throws IOException {
-        if (tree.lastProcessedZxid < lastLogged) {
-            LogHistory history = files.readLogs(tree.lastProcessedZxid, lastLogged);
-            if (history.reach() < lastLogged && history.obstacle().isPresent()) {
-                throw new IOException(history.obstacle().get().toString()); // ZooKeeper then loads the database again
-            }
-            replay(history, tree, sessions, listener);
-        }
-        return tree.lastProcessedZxid;
-    }
-
     private void replay(LogHistory history, DataTree tree, Map<Long, Integer> sessions, PlayBackListener listener)
             throws IOException {
         long started = Time.currentElapsedTime();
@@ -119,11 +107,19 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
     @Override
     public boolean append(Request request) throws IOException {
         boolean beginsLog = beginsLog();
-        if (request.getHdr() == null || !super.append(entries.of(request))) {
+        if (request.getHdr() == null) {
+            return false;
+        }
+        if (beginsLog) {
+            database.restoreFolders();
+            forceNewestLog();
+        }
+        if (!super.append(entries.of(request))) {
             return false;
         }
         long zxid = request.getHdr().getZxid();
         if (beginsLog) {
+            neverSynced = syncsCommits() ? OptionalLong.empty() : OptionalLong.of(zxid);
             unsynced = Optional.of(new NewLog(zxid, Math.min(lastLogged, zxid - 1)));
         }
         lastLogged = zxid;
@@ -151,6 +147,14 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
         }
     }
 
+    /** With {@code forceSync=no}, a power cut may take the end of the history, but nothing before a later log or snapshot. */
+    private void forceNewestLog() throws IOException {
+        OptionalLong log = neverSynced;
+        if (log.isPresent()) {
+            database.forceLog(log.getAsLong());
+        }
+    }
+
     /** ZooKeeper would cut another file if this one is damaged, and syncs none. As there, false ends the process. */
     @Override
     public synchronized boolean truncateLog(long zxid) {
@@ -171,7 +175,11 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
     @Override
     public File save(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean isCopy) throws IOException {
         LOG.info("Snapshotting: 0x{} to {}", Long.toHexString(tree.lastProcessedZxid), files.snapshots());
-        return database.writeSnapshot(tree, sessions, isCopy, lastLogged).toFile();
+        forceNewestLog();
+        File snapshot =
+                database.writeSnapshot(tree, sessions, isCopy, lastLogged).toFile();
+        forceNewestLog(); // the snapshot has parts of the transactions since
+        return snapshot;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.arkeeper.member.server.store;
 
+import io.arkeeper.member.storage.WritableDatabase;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,7 @@ public final class GuardedTxnSnapLog extends CheckedTxnSnapLog {
     private final Consumer<IOException> failed;
     private final Optional<VolumeKeeper> keeper;
     private volatile IOException failure;
+    private volatile boolean isClosed;
 
     private volatile long writingSince; // 0 between writes of the log
 
@@ -100,9 +102,11 @@ public final class GuardedTxnSnapLog extends CheckedTxnSnapLog {
         });
     }
 
-    /** Ends the log's file, and returns its last transaction. Any thread may call it. */
+    /** Ends the log's file, and returns its last transaction. Any thread may call it, also after the server has ended. */
     public synchronized long endLog() throws IOException {
-        rollLog();
+        if (failure == null && !isClosed) {
+            rollLog();
+        }
         return lastSynced();
     }
 
@@ -112,6 +116,20 @@ public final class GuardedTxnSnapLog extends CheckedTxnSnapLog {
         return keeper.isPresent()
                 ? keeper.get().save(isCopy, () -> write(tree, sessions, isCopy))
                 : write(tree, sessions, isCopy);
+    }
+
+    /**
+     * Writes a snapshot that the server has not asked for. Its failure leaves no trace in the files, so it does not end the
+     * server, whose tree may be the last good copy.
+     *
+     * @param replacesDamage see {@link WritableDatabase#rewriteSnapshot}
+     */
+    public File saveForRepair(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean replacesDamage)
+            throws IOException {
+        VolumeKeeper.Saving saving = () -> replacesDamage && !needsSnapshot()
+                ? database().rewriteSnapshot(tree, sessions).toFile()
+                : super.save(tree, sessions, false);
+        return keeper.isPresent() ? keeper.get().save(false, saving) : saving.save();
     }
 
     private File write(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean isCopy) throws IOException {
@@ -128,6 +146,7 @@ public final class GuardedTxnSnapLog extends CheckedTxnSnapLog {
     /** Closing flushes the buffer, which must not be written after a failed write. */
     @Override
     public void close() throws IOException {
+        isClosed = true;
         if (failure == null) {
             super.close();
         }

@@ -21,6 +21,11 @@ public class CustomFileTxnSnapLog extends FileTxnSnapLog {
         super(logs, snapshots);
     }
 
+    /** False with {@code forceSync=no}. */
+    protected final boolean syncsCommits() {
+        return ((FileTxnLog) txnLog).isForceSync();
+    }
+
     /** Whether the next transaction begins a new log file. */
     protected final boolean beginsLog() {
         return ((FileTxnLog) txnLog).logStream == null;

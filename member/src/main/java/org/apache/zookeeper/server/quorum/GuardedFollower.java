@@ -40,7 +40,7 @@ final class GuardedFollower extends RetryingFollower {
     GuardedFollower(GuardedPeer peer, FileTxnSnapLog files) throws IOException {
         super(peer, new Server(files, peer), TIMEOUT, () -> QuorumAccess.connectedServers(peer)
                 .contains(peer.getCurrentVote().getId()));
-        connection = new LeaderConnection(peer, peer.parts);
+        connection = new LeaderConnection(peer, peer.parts, peer.snapshotFromMemory());
     }
 
     @Override

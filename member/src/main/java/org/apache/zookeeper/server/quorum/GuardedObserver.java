@@ -26,7 +26,7 @@ final class GuardedObserver extends Observer {
 
     GuardedObserver(GuardedPeer peer, FileTxnSnapLog files) throws IOException {
         super(peer, new Server(files, peer));
-        connection = new LeaderConnection(peer, peer.parts);
+        connection = new LeaderConnection(peer, peer.parts, peer.snapshotFromMemory());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.arkeeper.member.server.election.ServerNames;
 import io.arkeeper.member.server.peer.MemberDatabase;
 import io.arkeeper.member.server.peer.PeerOptions;
 import io.arkeeper.member.server.peer.PeerParts;
+import io.arkeeper.member.server.peer.SnapshotFromMemory;
 import io.arkeeper.member.server.store.GuardedTxnSnapLog;
 import io.arkeeper.member.server.store.StaticConfig;
 import java.io.IOException;
@@ -125,6 +126,7 @@ public class GuardedPeer extends QuorumPeer {
     @Override
     public void setAcceptedEpoch(long epoch) throws IOException {
         synchronized (epochLock) {
+            files().database().restoreFolders();
             super.setAcceptedEpoch(epoch);
             files().epochAccepted(epoch, getPeerState() == ServerState.LEADING);
         }
@@ -133,14 +135,19 @@ public class GuardedPeer extends QuorumPeer {
     @Override
     public void setCurrentEpoch(long epoch) throws IOException {
         synchronized (epochLock) {
+            files().database().restoreFolders();
             super.setCurrentEpoch(epoch);
             Directories.force(getTxnFactory().getSnapDir().toPath());
         }
     }
 
-    /** Writes both epochs again from memory. */
-    public final void rewriteEpochs() throws IOException {
+    public final SnapshotFromMemory snapshotFromMemory() {
+        return new SnapshotFromMemory(database().orElseThrow(), files(), this::rewriteEpochs);
+    }
+
+    private void rewriteEpochs() throws IOException {
         synchronized (epochLock) {
+            files().database().restoreFolders();
             super.setAcceptedEpoch(getAcceptedEpoch());
             setCurrentEpoch(getCurrentEpoch());
         }

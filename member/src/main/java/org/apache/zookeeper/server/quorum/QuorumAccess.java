@@ -92,6 +92,10 @@ public final class QuorumAccess {
         return packet.getType() == Leader.UPTODATE;
     }
 
+    public static boolean beginsFullCopy(QuorumPacket packet) {
+        return packet.getType() == Leader.SNAP;
+    }
+
     public static ZKDatabase database(QuorumPeer peer) {
         return peer.getZkDb();
     }

@@ -1,0 +1,155 @@
+package io.arkeeper.systemtest;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.arkeeper.core.io.Directories;
+import io.arkeeper.member.storage.DatabaseFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An administrator deletes files of running members, whose memory is then the only copy. */
+final class DeletedFilesST {
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void followersWithoutLogsElectALeader_althoughAProposalWasInFlight() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
+            String leader = ensemble.leader();
+            List<String> followers =
+                    ensemble.names().stream().filter(pod -> !pod.equals(leader)).toList();
+            try (ZooKeeper client = TestEnsemble.connect(ensemble.clientsOf(leader))) {
+                Children.create(client, "/app", 50);
+                for (String pod : followers) {
+                    assertThat(Children.at(ensemble.clientsOf(pod), "/app")).isEqualTo(50);
+                }
+                for (String pod : followers) {
+                    ensemble.pods().pause(pod);
+                    delete(ensemble.files(pod).logs(), "log.");
+                }
+                client.create("/in-flight", null, OPEN_ACL_UNSAFE, PERSISTENT, (_, _, _, _) -> {}, null);
+                await().atMost(TestEnsemble.DEADLINE).until(() -> hasLogged(ensemble.files(leader), "/in-flight"));
+                ensemble.pods().kill(leader, false);
+                ensemble.awaitEnd(leader);
+                followers.forEach(ensemble.pods()::resume);
+            }
+
+            ensemble.awaitLeader(followers);
+            ensemble.awaitStart(followers);
+            for (String pod : followers) {
+                assertThat(Children.at(ensemble.clientsOf(pod), "/app")).isEqualTo(50);
+            }
+
+            followers.forEach(ensemble::stop);
+            followers.forEach(ensemble.pods()::start);
+            ensemble.awaitStart(followers);
+            for (String pod : followers) {
+                assertThat(Children.at(ensemble.clientsOf(pod), "/app")).isEqualTo(50);
+            }
+        }
+    }
+
+    @Test
+    void anIdleMemberReplacesDeletedFiles_withoutHealingAndWithoutItsAllowance() throws Exception {
+        String values = "healing: {enabled: false, repairsPerWeek: 1}\ntxnLog: {storage: 1Gi}";
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1, values)) {
+            String pod = ensemble.pod(0);
+            Path data = ensemble.pods().data(pod);
+            DatabaseFiles files = DatabaseFiles.in(data.resolve("data"), data.resolveSibling("txnlog-" + pod));
+            Children.create(ensemble.clients(), "/before", 30);
+
+            delete(files.logs(), "log.");
+            awaitRepairs(ensemble, 1);
+            Children.create(ensemble.clients(), "/between", 30);
+            ensemble.pods().pause(pod);
+            for (Path folder : List.of(files.logs(), files.snapshots())) {
+                delete(folder, "");
+                Files.delete(folder);
+            }
+            ensemble.pods().resume(pod);
+            awaitRepairs(ensemble, 2);
+            Children.create(ensemble.clients(), "/after", 30);
+
+            assertThat(ensemble.healing(pod).suspect()).isFalse();
+            assertThat(ensemble.healing(pod).damage()).isEmpty();
+            ensemble.pods().kill(pod, false);
+            ensemble.awaitEnd(pod);
+            ensemble.pods().start(pod);
+            ensemble.awaitStart(List.of(pod));
+            for (String path : List.of("/before", "/between", "/after")) {
+                assertThat(Children.at(ensemble.clients(), path)).isEqualTo(30);
+            }
+        }
+    }
+
+    @Test
+    void aMemberThatIsStoppedAtOnceWritesASnapshotFirst() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
+            String pod = ensemble.pod(0);
+            Children.create(ensemble.clients(), "/app", 30);
+
+            delete(ensemble.files(pod).logs(), "log.");
+            ensemble.stop(pod);
+
+            ensemble.pods().start(pod);
+            ensemble.awaitStart(List.of(pod));
+            assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
+        }
+    }
+
+    @Test
+    void aMemberWhoseWritesFailKeepsItsTreeUntilItCanSaveIt() throws Exception {
+        FailingDisk disk = FailingDisk.compiledIn(root.resolve("disk"));
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1, disk.values())) {
+            String pod = ensemble.pod(0);
+            DatabaseFiles files = ensemble.files(pod);
+            try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {
+                Children.create(client, "/app", 30);
+                disk.failWrites(files.snapshots());
+                disk.failWrites(files.logs());
+                delete(files.logs(), "log.");
+                ensemble.awaitReason(pod, "stays until it can write a snapshot");
+            }
+
+            disk.restore();
+
+            ensemble.pods()
+                    .await(
+                            "it starts again",
+                            TestEnsemble.DEADLINE,
+                            all -> all.getFirst().restarts() > 0);
+            ensemble.leader();
+            assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
+        }
+    }
+
+    private static void awaitRepairs(TestEnsemble ensemble, int repairs) {
+        await().atMost(TestEnsemble.DEADLINE)
+                .until(() -> ensemble.sum("arkeeper_repairs_total{kind=\"files-missing\"}") == repairs);
+    }
+
+    private static boolean hasLogged(DatabaseFiles files, String path) throws IOException {
+        try (InputStream log = Files.newInputStream(files.listLogs().getLast().file())) {
+            return new String(log.readNBytes(1 << 20), ISO_8859_1).contains(path);
+        }
+    }
+
+    private static void delete(Path folder, String prefix) throws IOException {
+        for (Path file : Directories.list(folder)) {
+            if (file.getFileName().toString().startsWith(prefix)) {
+                Files.delete(file);
+            }
+        }
+    }
+}

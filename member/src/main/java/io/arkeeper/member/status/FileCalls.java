@@ -8,10 +8,9 @@ import java.util.stream.Stream;
 /** Finds threads that wait for the file system. ZooKeeper writes some files under locks, and no code of ours is near those calls. */
 final class FileCalls {
 
-    /** Without {@code FileInputStream}, with which a thread also waits for the output of another process. */
+    /** Without the streams, with which a thread also waits for a pipe. A restart does help against a blocked standard output. */
     private static final Set<String> FILE_CLASSES = Set.of(
             "java.io.FileDescriptor",
-            "java.io.FileOutputStream",
             "java.io.RandomAccessFile",
             "java.io.UnixFileSystem",
             "sun.nio.ch.UnixFileDispatcherImpl",

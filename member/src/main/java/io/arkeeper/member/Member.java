@@ -24,7 +24,7 @@ import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.healing.Healing;
 import io.arkeeper.member.healing.HealingMetrics;
-import io.arkeeper.member.healing.OwnResync;
+import io.arkeeper.member.healing.RefusedStart;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.membership.PodReadiness;
 import io.arkeeper.member.metrics.ApplicationMetrics;
@@ -227,9 +227,11 @@ public final class Member {
         }
         status.enter(MemberState.BROKEN, new Obstacle(cause, failure.getMessage()));
         status.update(now -> now.holding(DiskContent.DAMAGED));
-        if (failure.getCause() instanceof DamagedDatabase damaged) {
-            new OwnResync(parts.healing(), disk.orElseThrow()).awaitQuorum(damaged.state());
-        }
+        new RefusedStart(parts.healing(), disk.orElseThrow())
+                .await(
+                        failure.getCause() instanceof DamagedDatabase damaged
+                                ? Optional.of(damaged.state())
+                                : Optional.empty());
         stop.await();
     }
 

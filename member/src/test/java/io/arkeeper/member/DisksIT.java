@@ -75,6 +75,22 @@ final class DisksIT {
             assertThat(failure.code()).isEqualTo(MemberExit.FOREIGN_DISK);
             assertThat(failure).hasMessageStartingWith("the transaction log's volume is empty while the data volume");
         }
+        Files.createDirectory(root.resolve("txn-log"));
+        try (TestMember replaced = TestMember.start(settings)) {
+            MemberFailure failure = replaced.failure();
+            assertThat(failure.code()).isEqualTo(MemberExit.DATABASE_UNREADABLE);
+            assertThat(failure).hasMessageContaining("at byte 0: the file is missing");
+        }
+        Files.delete(settings.data().resolve("data/version-2/logIndex"));
+        try (TestMember withoutIndex = TestMember.start(settings)) {
+            assertThat(withoutIndex.failure()).hasMessageContaining("the transaction log's volume was empty");
+        }
+        Files.move(root.resolve("txn-log"), root.resolve("empty"));
+        Files.move(root.resolve("lost"), root.resolve("txn-log"));
+        try (TestMember whole = TestMember.start(settings)) {
+            whole.awaitReady(DEADLINE);
+            assertThat(whole.read("/foo")).isEqualTo("bar");
+        }
     }
 
     @Test

@@ -5,8 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.healing.RefusedStart;
+import io.arkeeper.member.running.MemberParts;
+import io.arkeeper.member.storage.DamagedDatabase;
+import io.arkeeper.member.storage.DatabaseFiles;
+import io.arkeeper.member.storage.Layout;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
 import java.io.IOException;
@@ -16,12 +23,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -171,6 +180,38 @@ final class RestoredVolumesIT {
         TestMember withoutValue = serving(withLog(copy(0, 1, Map.of()), "copy")).getFirst();
         assertThat(withoutValue.read("/before")).isEqualTo("kept");
         assertThat(withoutValue.read("/after")).isEqualTo("of the copy");
+    }
+
+    /** The end of an epoch is missing, which only the index shows. */
+    @Test
+    @Timeout(180)
+    void aCopyThatLacksALogGetsNoVote_andHealsFromTheOthers() throws Exception {
+        for (String path : List.of("/first", "/second")) {
+            for (TestMember member : serving(original(0, 3), original(1, 3), original(2, 3))) {
+                member.create(path + member.member().settings().identity().ordinal(), "kept");
+            }
+            stopAll();
+        }
+        for (String volume : List.of("zk-0", "zk-1", "zk-2")) {
+            snapshot(volume);
+        }
+        DatabaseFiles files = Layout.MEMBER.below(root.resolve("copy/zk-2")).files();
+        for (Path snapshot : files.snapshotsAfter(0)) {
+            Files.delete(snapshot);
+        }
+        Files.delete(files.listLogs().getFirst().file());
+        assertThat(files.read().starts()).isFalse();
+
+        TestMember refused = start(copy(2, 3, RESTORED));
+        MemberFailure failure = refused.failure();
+        assertThat(failure.code()).isEqualTo(MemberExit.DATABASE_UNREADABLE);
+
+        serving(copy(0, 3, RESTORED), copy(1, 3, RESTORED));
+        MemberParts parts = refused.member();
+        new RefusedStart(parts.healing(), parts.disk().get().orElseThrow())
+                .await(Optional.of(((DamagedDatabase) failure.getCause()).state()));
+        refused.close();
+        assertThat(serving(copy(2, 3, RESTORED)).getFirst().read("/first2")).isEqualTo("kept");
     }
 
     private MemberSettings withLog(MemberSettings settings, String namespace) throws IOException {

@@ -141,6 +141,13 @@ public record DatabaseState(
         return firstDamage().isEmpty();
     }
 
+    /** The places that the volume has not returned. The verdict takes them for damage, although they may be readable later. */
+    public List<Finding> readErrors() {
+        return findings.stream()
+                .filter(finding -> finding.kind() == Finding.Kind.READ_ERROR)
+                .toList();
+    }
+
     /** The obstacle, or else damage in another file. */
     public Optional<Finding> firstDamage() {
         return obstacle.or(() -> findings.stream().filter(Finding::isDamage).findFirst());

@@ -24,6 +24,10 @@ public record Finding(String file, long offset, String what, Kind kind) implemen
         return new Finding(file, offset, what, Kind.DAMAGE);
     }
 
+    public static Finding readError(String file, long offset, String error) {
+        return new Finding(file, offset, "it cannot be read further (%s)".formatted(error), Kind.READ_ERROR);
+    }
+
     public boolean isDamage() {
         return kind != Kind.REMARK;
     }

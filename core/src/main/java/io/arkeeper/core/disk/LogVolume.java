@@ -23,6 +23,11 @@ public record LogVolume(
         boolean logs,
         Optional<MemberIdentity> owner) {
 
+    /** Whether the member has had a volume for its log, and an empty one has replaced that. */
+    public boolean isReplaced() {
+        return separate && separateBefore && snapshots && !logs && !logsBesideData && owner.isEmpty();
+    }
+
     /** Whether {@code self} may start; the reason of a no says what to do. */
     public Verdict judge(MemberIdentity self) {
         if (!separate) {

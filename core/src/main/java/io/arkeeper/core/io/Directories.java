@@ -1,10 +1,12 @@
 package io.arkeeper.core.io;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -23,6 +25,18 @@ public final class Directories {
     public static List<Path> list(Path directory, Predicate<Path> wanted) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(wanted).sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Unlike {@link Files#exists}, it does not take an error of the volume for a missing file. */
+    public static boolean exists(Path path) throws IOException {
+        try {
+            Files.readAttributes(path, BasicFileAttributes.class);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
         }
     }
 

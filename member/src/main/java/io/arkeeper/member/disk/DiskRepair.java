@@ -5,6 +5,7 @@ import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.member.storage.DatabaseFiles.Named;
 import io.arkeeper.member.storage.DatabaseRewrite;
 import io.arkeeper.member.storage.DurableFile;
+import io.arkeeper.member.storage.EpochFiles;
 import io.arkeeper.member.storage.SnapshotWriter;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -82,7 +83,7 @@ public final class DiskRepair {
             DurableFile.createFolders(paths.conf());
             long accepted = Math.max(survey.acceptedEpoch(), order.epoch());
             if (order.skipped().isEmpty() && order.lastGood().isEmpty()) {
-                DurableFile.replace(paths.acceptedEpoch(), Long.toString(accepted));
+                EpochFiles.acceptWithIndex(paths.snapshots(), accepted);
             } else {
                 DatabaseRewrite.order(
                         paths.snapshots(), new DatabaseRewrite.Order(accepted, order.skipped(), order.lastGood()));

@@ -10,7 +10,6 @@ import io.arkeeper.member.storage.DatabaseFiles.Named;
 import io.arkeeper.member.storage.DatabaseLocator;
 import io.arkeeper.member.storage.EpochFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +51,7 @@ public final class DiskSurvey {
 
     /** Version 0.4.0 took a container's volume for two if it was mounted twice, and left the note of the log's volume there. */
     private boolean isMountedTwice() {
-        return paths.inPlace() && Files.exists(paths.dataDir().resolve(DatabaseLocator.MEMBER_NOTE));
+        return paths.inPlace() && VolumeFiles.exists(paths.dataDir().resolve(DatabaseLocator.MEMBER_NOTE));
     }
 
     private DiskContent content(Optional<MemberNote> note) {
@@ -95,7 +94,7 @@ public final class DiskSurvey {
      * between both are missing, and the marker must be written again.
      */
     public boolean isMarkedToForm() {
-        return Files.exists(paths.initializeMarker());
+        return VolumeFiles.exists(paths.initializeMarker());
     }
 
     /** The latest epoch this member agreed to; -1 where there was none. */
@@ -116,7 +115,7 @@ public final class DiskSurvey {
         try {
             return EpochFiles.read(paths.snapshots());
         } catch (IOException e) {
-            throw DiskFailures.of(paths.snapshots(), e);
+            throw DiskFailures.ofReading(paths.snapshots(), e);
         }
     }
 

@@ -8,6 +8,7 @@ import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.LogVolume;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.storage.DurableFile;
 import io.arkeeper.member.storage.FirstSnapshot;
@@ -42,8 +43,8 @@ public final class LoneVolume {
             if (lacksLogVolume && (logs.logsBesideData() || logs.owner().isPresent())) {
                 throw LoneRecovery.logsMissing(paths, "");
             }
-            boolean isForeign = !Files.exists(paths.note());
-            DatabaseState found = paths.database().readForStart();
+            boolean isForeign = !Directories.exists(paths.note());
+            DatabaseState found = paths.database().awaitVerdict();
             DatabaseState state = isForeign ? FirstSnapshot.assumedIn(found) : found;
             boolean takesOver = isForeign && disk.survey().hasDatabase();
             // A single server logs each transaction before a snapshot has it.

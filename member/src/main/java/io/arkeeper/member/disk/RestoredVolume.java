@@ -6,13 +6,14 @@ import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.Verdict;
+import io.arkeeper.core.database.Epochs;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.disk.LogVolume;
 import io.arkeeper.core.disk.VolumeOrigin;
 import io.arkeeper.core.identity.BackupOwner;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.member.common.MemberFailure;
-import io.arkeeper.member.storage.DurableFile;
+import io.arkeeper.member.storage.EpochFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -94,8 +95,11 @@ public final class RestoredVolume {
     private void leaveOriginal(Optional<EnsembleConfig> config, Topology topology) throws IOException {
         long version = config.map(EnsembleConfig::version).orElse(0L);
         long epoch = (Math.max(survey.currentEpoch(), version >>> Integer.SIZE) / EPOCH_STEP + 1) * EPOCH_STEP;
-        if (survey.acceptedEpoch() > 0) {
-            DurableFile.replace(paths.acceptedEpoch(), Long.toString(Math.max(epoch, survey.acceptedEpoch())));
+        // An accepted epoch that contradicts the other files stays, because the verdict needs it.
+        if (survey.acceptedEpoch() > 0
+                && paths.database().awaitVerdict().findings().stream()
+                        .noneMatch(finding -> finding.file().equals(Epochs.ACCEPTED_FILE))) {
+            EpochFiles.acceptWithIndex(paths.snapshots(), epoch);
         }
         if (config.isPresent()) {
             configs.write(EnsembleConfig.of(

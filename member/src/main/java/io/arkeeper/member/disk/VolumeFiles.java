@@ -1,6 +1,5 @@
 package io.arkeeper.member.disk;
 
-import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.database.FileKind;
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.common.MemberFailure;
@@ -25,10 +24,15 @@ final class VolumeFiles {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new MemberFailure(
-                    MemberExit.DISK_NOT_WRITABLE,
-                    "%s cannot be read (%s); make the volume readable for the member's user".formatted(file, e),
-                    e);
+            throw DiskFailures.ofReading(file, e);
+        }
+    }
+
+    static boolean exists(Path file) {
+        try {
+            return Directories.exists(file);
+        } catch (IOException e) {
+            throw DiskFailures.of(file, e);
         }
     }
 

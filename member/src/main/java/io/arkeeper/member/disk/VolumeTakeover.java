@@ -49,7 +49,7 @@ public final class VolumeTakeover {
     public boolean isNeeded() {
         try {
             return !paths.inPlace()
-                    && !Files.exists(paths.note())
+                    && !VolumeFiles.exists(paths.note())
                     && (layout.read().isPresent()
                             || search().filter(this::isElsewhere).isPresent());
         } catch (IOException e) {
@@ -94,7 +94,7 @@ public final class VolumeTakeover {
      * @throws MemberFailure where the files are on the wrong volume; no file was moved then
      */
     public void takeOver(Optional<DatabaseFiles> named) {
-        if (Files.exists(paths.note())) {
+        if (VolumeFiles.exists(paths.note())) {
             return;
         }
         DiskFailures.writing(paths.root(), () -> {
@@ -107,11 +107,17 @@ public final class VolumeTakeover {
                 layout.write(used);
             }
             for (Path file : serverFiles()) {
-                if (Files.exists(file) && !Files.exists(aside(file))) {
+                if (VolumeFiles.exists(file) && !VolumeFiles.exists(aside(file))) {
                     rename(file, aside(file));
                 }
             }
-            receive(layout.read().orElseThrow(), VolumeTakeover::rename);
+            DatabaseFiles earlier = layout.read().orElseThrow();
+            transfer(
+                    earlier.snapshots(),
+                    own.snapshots(),
+                    DatabaseFiles.NOTES,
+                    VolumeTakeover::rename); // of a container
+            receive(earlier, VolumeTakeover::rename);
         });
     }
 
@@ -123,7 +129,7 @@ public final class VolumeTakeover {
 
     private void setAside(Path directory, List<String> prefixes, Path used) throws IOException {
         if (prefixes.stream().anyMatch(prefix -> has(directory, prefix))
-                && !(Files.exists(used) && Files.isSameFile(directory, used))) {
+                && !(VolumeFiles.exists(used) && Files.isSameFile(directory, used))) {
             transfer(directory, unused(directory), prefixes, VolumeTakeover::rename);
         }
     }
@@ -160,7 +166,7 @@ public final class VolumeTakeover {
 
     /** Fills new volumes with a copy of another server's database. */
     public void copy(DatabaseFiles source) {
-        if (Files.exists(paths.note())) {
+        if (VolumeFiles.exists(paths.note())) {
             throw new MemberFailure(
                     MemberExit.FOREIGN_DISK,
                     "a member has used %s, expected a new volume; nothing was copied".formatted(paths.root()));
@@ -210,7 +216,7 @@ public final class VolumeTakeover {
         transfer(own.snapshots(), earlier.snapshots(), BESIDE_SNAPSHOTS, VolumeTakeover::rename);
         transfer(own.logs(), earlier.logs(), LOGS, VolumeTakeover::rename);
         for (Path file : serverFiles()) {
-            if (Files.exists(aside(file))) {
+            if (VolumeFiles.exists(aside(file))) {
                 rename(aside(file), file);
             }
         }
@@ -218,7 +224,7 @@ public final class VolumeTakeover {
 
     /** The note is deleted last: without it, {@code conf} and {@code myid} are the earlier server's. */
     private void deleteMemberFiles() throws IOException {
-        if (Files.exists(paths.note())) {
+        if (VolumeFiles.exists(paths.note())) {
             DatabaseCopies.delete(paths.conf());
             Files.deleteIfExists(paths.myid());
             Files.deleteIfExists(paths.noteBesideLog().orElse(paths.note()));

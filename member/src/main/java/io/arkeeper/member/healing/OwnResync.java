@@ -3,12 +3,11 @@ package io.arkeeper.member.healing;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.database.DatabaseState;
-import io.arkeeper.core.database.Finding;
+import io.arkeeper.core.database.Epochs;
 import io.arkeeper.core.healing.Peer;
 import io.arkeeper.core.healing.RepairKind;
 import io.arkeeper.core.healing.SelfResync;
 import io.arkeeper.core.report.AdoptionPhase;
-import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.disk.AdoptionNote;
 import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.DiskOrder.OwnRepair;
@@ -17,7 +16,6 @@ import io.arkeeper.member.disk.RestoreFiles;
 import io.arkeeper.member.disk.RoomForCopy;
 import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
-import io.arkeeper.member.storage.DatabaseReport;
 import io.arkeeper.member.storage.LineageFile;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,32 +48,6 @@ public final class OwnResync {
         this.healing = healing;
         this.context = healing.context();
         this.disk = disk;
-    }
-
-    /** For a member whose files allow no start. Returns once it has asked for its restart, or was stopped. */
-    public void awaitQuorum(DatabaseState state) {
-        String damage = new DatabaseReport(state).obstacle(disk.paths().database());
-        healing.refusedStart(damage, state.restorable());
-        boolean hasStrayFile = state.obstacle()
-                .filter(found -> found.kind() == Finding.Kind.STRAY_FILE)
-                .isPresent();
-        OwnRepair repair = new OwnRepair(
-                RepairKind.DAMAGED_AT_START,
-                "it could not start from its files: " + damage,
-                Map.of(),
-                !hasStrayFile,
-                false);
-        while (!context.stop().isGiven()) {
-            try {
-                SelfResync decision = ask();
-                if (order(repair, decision, decision.afterDamage())) {
-                    return;
-                }
-            } catch (MemberFailure e) {
-                healing.waitBecause(e.getMessage());
-            }
-            context.stop().pause(POLL_INTERVAL);
-        }
     }
 
     SelfResync ask() {
@@ -144,6 +116,16 @@ public final class OwnResync {
 
     private Verdict confirm(OwnRepair repair) {
         context.status().enter(MemberState.CHECKING_DISK, "asks the other members before it moves its data aside");
+        Optional<Epochs> ofSoundFiles;
+        try {
+            ofSoundFiles = repair.kind() == RepairKind.DAMAGED_AT_START
+                    ? Optional.of(disk.paths().database().readForStart())
+                            .filter(DatabaseState::starts)
+                            .map(DatabaseState::epochs)
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Verdict.no("its files cannot be read (%s)".formatted(e));
+        }
         for (int attempt = 1; ; attempt++) {
             Verdict allowed = healing.allowsAnother().yes() ? isFreeOfCommands() : healing.allowsAnother();
             if (!allowed.yes()) {
@@ -151,6 +133,12 @@ public final class OwnResync {
             }
             SelfResync decision = ask();
             Verdict verdict = judge(repair, decision);
+            if (verdict.yes()
+                    && ofSoundFiles
+                            .filter(epochs -> !locksOut(decision, epochs))
+                            .isPresent()) {
+                return Verdict.no("its files allow a start again");
+            }
             if (verdict.yes()) {
                 Verdict room = new RoomForCopy(disk.paths()).make(decision.storedBytes());
                 if (!room.yes()) {
@@ -167,6 +155,11 @@ public final class OwnResync {
             }
             context.stop().pause(POLL_INTERVAL);
         }
+    }
+
+    /** The one damage that the files do not show, see {@link EpochCheck}. */
+    private static boolean locksOut(SelfResync decision, Epochs epochs) {
+        return decision.locksOut(epochs.accepted().orElse(0), epochs.current().orElse(0));
     }
 
     private Verdict judge(OwnRepair repair, SelfResync decision) {

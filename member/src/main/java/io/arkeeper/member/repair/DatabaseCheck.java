@@ -153,7 +153,7 @@ public final class DatabaseCheck {
     }
 
     private MemberExit outcome(DatabaseFiles files, DatabaseState state) {
-        if (state.findings().stream().anyMatch(finding -> finding.kind() == Finding.Kind.READ_ERROR)) {
+        if (!state.readErrors().isEmpty()) {
             return MemberExit.DISK_NOT_WRITABLE;
         }
         boolean isFolderKnown = txnLog.isPresent()

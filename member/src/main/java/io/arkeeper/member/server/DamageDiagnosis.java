@@ -6,10 +6,12 @@ import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.ApplyFailure;
 import io.arkeeper.member.common.MemberFailure;
+import io.arkeeper.member.disk.DiskFailures;
 import io.arkeeper.member.storage.DamagedDatabase;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.DatabaseReport;
 import io.arkeeper.member.storage.NotApplied;
+import io.arkeeper.member.storage.NotLoaded;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -32,15 +34,25 @@ final class DamageDiagnosis {
     }
 
     /**
-     * Empty if the failure is not about the files.
+     * Empty if the failure is not about the files. Only their bytes make a database unreadable; after an error of the
+     * operating system the process ends, and its next start tries again.
      *
      * @param whileLoading whether the server failed before its thread started. ZooKeeper reports some damage there as
      *     an unexpected error, so the files are checked
      */
     static Optional<MemberFailure> unreadable(DatabaseFiles files, Exception failure, boolean whileLoading) {
-        boolean isReadFailure = failure instanceof RuntimeException && failure.getCause() instanceof IOException;
-        Optional<DatabaseState> refused = isReadFailure || whileLoading ? refused(files, failure) : Optional.empty();
-        if (!isReadFailure && refused.isEmpty()) {
+        Throwable cause = failure instanceof RuntimeException ? failure.getCause() : failure;
+        Optional<DatabaseState> refused;
+        if (cause instanceof DamagedDatabase damaged) {
+            refused = Optional.of(damaged.state());
+        } else if (cause instanceof NotLoaded) {
+            refused = Optional.empty();
+        } else if (failure instanceof RuntimeException && cause instanceof IOException error) {
+            return Optional.of(ofVolume(files, error));
+        } else {
+            refused = whileLoading ? refused(files) : Optional.empty();
+        }
+        if (refused.isEmpty() && !(cause instanceof NotLoaded)) {
             return Optional.empty();
         }
         return Optional.of(new MemberFailure(
@@ -60,6 +72,13 @@ final class DamageDiagnosis {
                 refused.<Exception>map(DamagedDatabase::new).orElse(failure)));
     }
 
+    /** The error does not always say which of two volumes has failed. */
+    private static MemberFailure ofVolume(DatabaseFiles files, IOException error) {
+        boolean namesLogs =
+                String.valueOf(error.getMessage()).contains(files.logs().toString());
+        return DiskFailures.of(namesLogs ? files.logs() : files.snapshots(), error);
+    }
+
     private static String withoutOthers(Optional<DatabaseState> refused) {
         if (refused.filter(DatabaseState::isRecoverable).isPresent()) {
             return "run 'arkeeper recover', which shows what each volume holds and asks before it gives anything up";
@@ -67,17 +86,14 @@ final class DamageDiagnosis {
         return refused.flatMap(DatabaseState::obstacle)
                         .filter(found -> found.kind() == Finding.Kind.STRAY_FILE)
                         .isPresent()
-                ? "move that file and restart the member"
+                ? "move that file, and the member starts"
                 : "run 'arkeeper recover' to start from another member's volume, or 'arkeeper restore'";
     }
 
     /** Empty where the verdict allows a start; then ZooKeeper's own message is used. */
-    private static Optional<DatabaseState> refused(DatabaseFiles files, Exception failure) {
-        if ((failure instanceof IOException ? failure : failure.getCause()) instanceof DamagedDatabase damaged) {
-            return Optional.of(damaged.state());
-        }
+    private static Optional<DatabaseState> refused(DatabaseFiles files) {
         try {
-            return Optional.of(files.readForStart()).filter(state -> !state.starts());
+            return Optional.of(files.awaitVerdict()).filter(state -> !state.starts());
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -12,6 +12,7 @@ import io.arkeeper.member.activity.Activity;
 import io.arkeeper.member.activity.Holdings;
 import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.common.MemberFailure;
+import io.arkeeper.member.disk.DiskFailures;
 import io.arkeeper.member.server.clients.RequestThreads;
 import io.arkeeper.member.server.election.FailoverRules;
 import io.arkeeper.member.server.growth.GrowthByPath;
@@ -117,6 +118,9 @@ public final class EmbeddedServer {
         try {
             config.parse(options.zooCfg().toString());
         } catch (ConfigException e) {
+            if (e.getCause() instanceof IOException error) {
+                throw DiskFailures.of(options.zooCfg(), error);
+            }
             throw new MemberFailure(
                     MemberExit.BAD_CONFIGURATION,
                     "ZooKeeper refuses %s (%s); correct the chart's values"
@@ -135,7 +139,7 @@ public final class EmbeddedServer {
                 () -> hasPurged ? config.purgePeriod() : FIRST_PURGE_POLL_INTERVAL,
                 () -> purge(files, config.getSnapRetainCount()));
         try {
-            DatabaseRewrite.carryOut(files);
+            rewrite(files);
             if (!options.hasBackup() && config.purgePeriod().isPositive()) {
                 purge.start();
             }
@@ -166,6 +170,20 @@ public final class EmbeddedServer {
             if (peer != null) {
                 peer.shutdown(); // where the start failed, its ports are bound already
             }
+        }
+    }
+
+    /** The second attempt follows a verdict, so a read error that the first one met has passed by then, or is damage. */
+    private static void rewrite(DatabaseFiles files) {
+        try {
+            try {
+                DatabaseRewrite.carryOut(files);
+            } catch (IOException e) {
+                files.awaitVerdict();
+                DatabaseRewrite.carryOut(files);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

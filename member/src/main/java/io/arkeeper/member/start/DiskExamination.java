@@ -5,10 +5,12 @@ import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.DiskFinding;
+import io.arkeeper.core.disk.LogVolume;
 import io.arkeeper.core.disk.Ownership;
 import io.arkeeper.core.disk.VolumeOrigin;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.disk.DiskFailures;
 import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.healing.Healing;
@@ -18,6 +20,9 @@ import io.arkeeper.member.status.CurrentStatus;
 import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.StopRequest;
+import io.arkeeper.member.storage.LostLogs;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -67,7 +72,12 @@ public final class DiskExamination {
         DiskFinding found = disk.survey().find();
         Verdict ownership = Ownership.judge(settings.identity(), found);
         require(ownership);
-        require(disk.survey().findLogVolume().judge(settings.identity()));
+        LogVolume logs = disk.survey().findLogVolume();
+        if (!logs.isReplaced() || !Files.isDirectory(disk.paths().logDir())) { // or it is not mounted
+            require(logs.judge(settings.identity()));
+        } else if (found.content() == DiskContent.DATA) {
+            markLostLogs();
+        }
         if (disk.takeover().isNeeded()) {
             disk.takeover().takeOver();
             LOG.info(
@@ -108,6 +118,17 @@ public final class DiskExamination {
         if (disk.restored().isCopyOf(origin, settings.identity())) {
             disk.restored().takeOver(settings.identity(), settings.topology());
             LOG.info("takes over the copy of a volume of {}, for an ensemble with an identity of its own", origin);
+        }
+    }
+
+    /** The verdict then allows no start, so the member heals or waits for {@code recover}. */
+    private void markLostLogs() {
+        LOG.warn(
+                "the transaction log's volume is empty while the data volume is not, so acknowledged writes are missing");
+        try {
+            LostLogs.mark(disk.paths().database());
+        } catch (IOException e) {
+            throw DiskFailures.of(disk.paths().logDir(), e);
         }
     }
 

@@ -6,6 +6,7 @@ import io.arkeeper.core.io.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.zip.CRC32;
@@ -25,14 +26,16 @@ final class CheckedText {
         return text + SUM + Long.toHexString(sum.getValue()) + "\n";
     }
 
-    /** Without the last line. */
-    static Optional<String> read(Path file) {
+    /** Without the last line; empty if the note is missing or damaged. */
+    static Optional<String> read(Path file) throws UnreadableNote {
         try (InputStream in = Files.newInputStream(file)) {
             String whole = new String(in.readNBytes(MAX_BYTES), ISO_8859_1);
             return Optional.of(whole.substring(0, Math.max(0, whole.lastIndexOf(SUM))))
                     .filter(text -> withSum(text).equals(whole));
-        } catch (IOException e) {
+        } catch (NoSuchFileException e) {
             return Optional.empty();
+        } catch (IOException e) {
+            throw new UnreadableNote(file, e);
         }
     }
 

@@ -21,6 +21,9 @@ import java.util.Optional;
  */
 public record DatabaseFiles(Path snapshots, Path logs) {
 
+    /** The files beside the snapshots that only members write, and on which a verdict depends. */
+    public static final List<String> NOTES = List.of(LogIndexFile.FILE, LogStart.FILE);
+
     /** A file, and the zxid in its name. */
     public record Named(Path file, long zxid) {
 
@@ -42,6 +45,11 @@ public record DatabaseFiles(Path snapshots, Path logs) {
     /** The same verdict as {@link #read}, from only the files that a start needs. */
     public DatabaseState readForStart() throws IOException {
         return new DatabaseReader(this, FileBytes::open).readForStart();
+    }
+
+    /** The verdict that a member acts on. It waits while a read error may still pass, see {@link RepeatedReading}. */
+    public DatabaseState awaitVerdict() throws IOException {
+        return new RepeatedReading(this).await();
     }
 
     /** Like {@link #readForStart}, but from the disk and not from the kernel's cache, and at 2 MiB a second. */

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Collects what {@link DatabaseState} judges. */
@@ -34,8 +33,7 @@ final class DatabaseReader {
         this.files = files;
         this.opener = opener;
         this.epochs = EpochFiles.read(files.snapshots());
-        this.index = LogIndexFile.read(files.snapshots())
-                .filter(found -> epochs.accepted().equals(OptionalLong.of(found.epoch())));
+        this.index = LogIndexFile.read(files.snapshots(), epochs);
     }
 
     DatabaseState readAll() throws IOException {
@@ -77,7 +75,12 @@ final class DatabaseReader {
 
     private DatabaseState judge(List<SnapshotContent> preferredFirst, List<Named> logs) throws IOException {
         return DatabaseState.of(new DatabaseContent(
-                preferredFirst.reversed(), read(logs), epochs, index, LogStart.read(files.snapshots()), misplaced()));
+                preferredFirst.reversed(),
+                read(logs),
+                epochs,
+                index,
+                LogStart.readForVerdict(files.snapshots()),
+                misplaced()));
     }
 
     private List<LogContent> read(List<Named> logs) throws IOException {
@@ -92,7 +95,7 @@ final class DatabaseReader {
     private List<Finding> misplaced() throws IOException {
         Path snapshots = files.snapshots();
         Path logs = files.logs();
-        if (Files.exists(snapshots) && Files.exists(logs) && Files.isSameFile(snapshots, logs)) {
+        if (Directories.exists(snapshots) && Directories.exists(logs) && Files.isSameFile(snapshots, logs)) {
             return List.of();
         }
         return Stream.concat(misplaced(snapshots, FileKind.LOG), misplaced(logs, FileKind.SNAPSHOT))

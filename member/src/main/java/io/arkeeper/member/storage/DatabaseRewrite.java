@@ -49,7 +49,7 @@ public final class DatabaseRewrite {
 
     private static Optional<Order> read(Path snapshots) throws IOException {
         Path file = snapshots.resolve(FILE);
-        List<String> lines = new ArrayList<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+        List<String> lines = new ArrayList<>(Directories.exists(file) ? Files.readAllLines(file) : List.of());
         if (lines.isEmpty()) {
             return Optional.empty();
         }

@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.arkeeper.core.database.Epochs;
 import io.arkeeper.core.database.Finding;
+import io.arkeeper.core.database.LogIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
@@ -41,6 +43,20 @@ public final class EpochFiles {
         }
         findings.add(Finding.damage(name, 0, "it contains no number"));
         return OptionalLong.empty();
+    }
+
+    /**
+     * Raises the accepted epoch of a database that no start has judged yet, and keeps its index valid. After an interruption it
+     * must be repeated before the verdict.
+     */
+    public static void acceptWithIndex(Path snapshots, long epoch) throws IOException {
+        Epochs before = read(snapshots);
+        long accepted = Math.max(epoch, before.accepted().orElse(epoch));
+        Optional<LogIndex> index = LogIndexFile.read(snapshots, before);
+        if (index.isPresent()) {
+            LogIndexFile.writeDurably(snapshots, index.get().inEpoch(accepted));
+        }
+        raise(snapshots, Epochs.ACCEPTED_FILE, accepted);
     }
 
     /** Writes the file unless it has this epoch or a later one. Its text may be damaged. */

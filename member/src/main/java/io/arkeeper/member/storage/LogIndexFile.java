@@ -1,5 +1,6 @@
 package io.arkeeper.member.storage;
 
+import io.arkeeper.core.database.Epochs;
 import io.arkeeper.core.database.LogIndex;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.io.Directories;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +28,7 @@ import java.util.regex.Pattern;
  */
 final class LogIndexFile {
 
-    private static final String FILE = "logIndex";
+    static final String FILE = "logIndex";
 
     private static final Pattern HEAD =
             Pattern.compile("format 1\nepoch (-?\\d{1,18})\nunlogged (0x\\p{XDigit}{1,16})\n");
@@ -34,7 +36,7 @@ final class LogIndexFile {
 
     private LogIndexFile() {}
 
-    static Optional<LogIndex> read(Path snapshots) {
+    static Optional<LogIndex> read(Path snapshots) throws UnreadableNote {
         String text = CheckedText.read(snapshots.resolve(FILE)).orElse("");
         Matcher head = HEAD.matcher(text);
         if (!head.lookingAt()) {
@@ -43,6 +45,11 @@ final class LogIndexFile {
         NavigableMap<Long, Long> logs = new TreeMap<>();
         LOG.matcher(text).results().forEach(log -> logs.put(Long.decode(log.group(1)), Long.decode(log.group(2))));
         return Optional.of(new LogIndex(Long.parseLong(head.group(1)), Long.decode(head.group(2)), logs));
+    }
+
+    /** Empty unless the index is of the accepted epoch, because only then it counts. */
+    static Optional<LogIndex> read(Path snapshots, Epochs epochs) throws UnreadableNote {
+        return read(snapshots).filter(found -> epochs.accepted().equals(OptionalLong.of(found.epoch())));
     }
 
     /** For an index that says less than before, and so must be on the disk before the logs change. */

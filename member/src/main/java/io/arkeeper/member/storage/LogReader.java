@@ -8,7 +8,9 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.database.ZxidRun;
 import io.arkeeper.member.storage.DatabaseFiles.Named;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,11 +41,10 @@ final class LogReader {
         LogReader reader = new LogReader(log);
         try (FileBytes file = files.open(log.file())) {
             reader.read(file, isLast);
-        } catch (FileSystemException e) {
+        } catch (NoSuchFileException | AccessDeniedException e) {
             throw e;
         } catch (IOException e) {
-            reader.add(
-                    reader.offset, "it cannot be read further (%s)".formatted(e.getMessage()), Finding.Kind.READ_ERROR);
+            reader.endAt(0, e);
         }
         return new LogContent(log.name(), log.zxid(), reader.partsWithCounts());
     }
@@ -52,7 +53,16 @@ final class LogReader {
         LogBytes header = new LogBytes(file);
         boolean isShort = header.size() < LogRecords.HEADER_BYTES;
         int magic = isShort ? 0 : header.intAt(0);
-        readRecords(new LogRecords(file, LogRecords.HEADER_BYTES));
+        if (magic == LostLogs.MAGIC) {
+            parts.add(Finding.damage(log.name(), 0, LostLogs.FINDING));
+            return;
+        }
+        LogRecords records = new LogRecords(file, LogRecords.HEADER_BYTES);
+        try {
+            readRecords(records);
+        } catch (IOException e) {
+            endAt(records.offset(), e);
+        }
         if (parts.stream().filter(ZxidRun.class::isInstance).findFirst().orElse(null) instanceof ZxidRun run
                 && run.first() < log.zxid()) {
             String what = "it begins with %s, so it is a copy under another name; move it out of the folder"
@@ -108,6 +118,11 @@ final class LogReader {
     private void add(long at, String what, Finding.Kind kind) {
         endRun();
         parts.add(new Finding(log.name(), at, what, kind));
+    }
+
+    private void endAt(long at, IOException error) {
+        endRun();
+        parts.add(Finding.readError(log.name(), at, error.getMessage()));
     }
 
     /** Each damaged record says what is behind it. */

@@ -1,5 +1,7 @@
 package io.arkeeper.member.storage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,7 +13,9 @@ import java.nio.file.Path;
  */
 public final class LogStart {
 
-    private static final String FILE = "syncedAt";
+    static final String FILE = "syncedAt";
+
+    private static final long UNKNOWN = Long.MAX_VALUE; // then no part of the log is known to be complete
 
     private LogStart() {}
 
@@ -19,13 +23,25 @@ public final class LogStart {
         DurableFile.replace(snapshots.resolve(FILE), Long.toString(zxid));
     }
 
+    /** For a reader of the log, which can do without it. */
     public static long read(Path snapshots) {
         try {
-            return Long.parseLong(Files.readString(snapshots.resolve(FILE)).strip());
+            return readForVerdict(snapshots);
+        } catch (UnreadableNote e) {
+            return UNKNOWN;
+        }
+    }
+
+    static long readForVerdict(Path snapshots) throws UnreadableNote {
+        try {
+            return Long.parseLong(
+                    Files.readString(snapshots.resolve(FILE), ISO_8859_1).strip());
         } catch (NoSuchFileException e) {
             return 0;
-        } catch (IOException | NumberFormatException e) {
-            return Long.MAX_VALUE; // then no part of the log is known to be complete
+        } catch (NumberFormatException e) {
+            return UNKNOWN;
+        } catch (IOException e) {
+            throw new UnreadableNote(snapshots.resolve(FILE), e);
         }
     }
 }

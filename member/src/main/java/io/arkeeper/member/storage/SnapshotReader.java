@@ -6,8 +6,10 @@ import io.arkeeper.member.storage.DatabaseFiles.Named;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -51,10 +53,10 @@ final class SnapshotReader {
         Optional<Finding> finding;
         try (PackedFile file = new PackedFile(snapshot.file(), files)) {
             finding = reader.finding(file);
-        } catch (FileSystemException e) {
+        } catch (NoSuchFileException | AccessDeniedException e) {
             throw e;
         } catch (IOException e) {
-            finding = reader.found("it cannot be read further (%s)".formatted(e.getMessage()), Finding.Kind.READ_ERROR);
+            finding = Optional.of(Finding.readError(snapshot.name(), reader.place, e.getMessage()));
         }
         long bytes = snapshot.file().toFile().length();
         return new SnapshotContent(snapshot.name(), snapshot.zxid(), reader.coveredTo, reader.nodes, bytes, finding);

@@ -9,7 +9,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,22 +65,25 @@ public final class TreeReplay {
         SnapshotContent snapshot = state.snapshot().get();
         Path file = files.snapshots().resolve(snapshot.file());
         try (PackedFile packed = new PackedFile(file)) {
-            InputStream in = new BufferedInputStream(packed.unpacked(), 64 << 10);
-            FileSnap.deserialize(tree, sessions, BinaryInputArchive.getArchive(in));
-            in.skipNBytes(SnapshotReader.SEAL_BYTES);
-            byte[] trailer = in.readAllBytes();
-            if (trailer.length >= SnapshotReader.DIGEST_BYTES + SnapshotReader.SEAL_BYTES) {
-                tree.deserializeZxidDigest(
-                        BinaryInputArchive.getArchive(new ByteArrayInputStream(trailer)), snapshot.zxid());
+            try {
+                load(new BufferedInputStream(packed.unpacked(), 64 << 10), snapshot.zxid());
+            } catch (IOException | RuntimeException | SnappyError e) {
+                packed.requireReadable();
+                throw new NotLoaded(file, e);
             }
-        } catch (FileSystemException e) {
-            throw e;
-        } catch (IOException | RuntimeException | SnappyError e) {
-            throw new IOException("%s cannot be loaded (%s)".formatted(file, e), e);
         }
         tree.lastProcessedZxid = snapshot.zxid();
         if (tree.getDigestFromLoadedSnapshot() != null) {
             tree.compareSnapshotDigests(snapshot.zxid());
+        }
+    }
+
+    private void load(InputStream in, long zxid) throws IOException {
+        FileSnap.deserialize(tree, sessions, BinaryInputArchive.getArchive(in));
+        in.skipNBytes(SnapshotReader.SEAL_BYTES);
+        byte[] trailer = in.readAllBytes();
+        if (trailer.length >= SnapshotReader.DIGEST_BYTES + SnapshotReader.SEAL_BYTES) {
+            tree.deserializeZxidDigest(BinaryInputArchive.getArchive(new ByteArrayInputStream(trailer)), zxid);
         }
     }
 

@@ -14,6 +14,15 @@ final class DiskFailuresTest {
     private static final Path VOLUME = Path.of("/var/lib/zookeeper");
 
     @Test
+    void aFailingVolumeNeedsNoOtherOwner() {
+        assertThat(DiskFailures.of(VOLUME, new IOException("Input/output error")))
+                .hasMessage("an operation on /var/lib/zookeeper failed (Input/output error); the member starts once its"
+                        + " volume works again; if the error stays, see the node's kernel log")
+                .extracting(MemberFailure::code)
+                .isEqualTo(MemberExit.DISK_NOT_WRITABLE);
+    }
+
+    @Test
     void aFullDiskAndADeniedOneAreDifferentThings() {
         assertThat(DiskFailures.of(VOLUME, new IOException("No space left on device")))
                 .hasMessage(("no space left on the volume of %s; enlarge the volume claim or free space; nothing was"

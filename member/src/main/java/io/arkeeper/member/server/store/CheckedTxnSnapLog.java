@@ -60,7 +60,7 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
     @Override
     public long restore(DataTree tree, Map<Long, Integer> sessions, PlayBackListener listener) throws IOException {
         long started = Time.currentElapsedTime();
-        DatabaseState state = files.readForStart();
+        DatabaseState state = files.awaitVerdict();
         if (!state.starts()) {
             throw new DamagedDatabase(state);
         }

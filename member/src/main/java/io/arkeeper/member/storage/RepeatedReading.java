@@ -1,0 +1,114 @@
+package io.arkeeper.member.storage;
+
+import io.arkeeper.core.database.DatabaseState;
+import io.arkeeper.core.database.Finding;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives a verdict only from bytes. A read error counts as damage once each reading has found it at the same place for two
+ * minutes, while the small files of its volume can be read. For one thread.
+ */
+public final class RepeatedReading {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RepeatedReading.class);
+
+    /** Longer than the 90 s of an NFS server's grace period. Tests set the property. */
+    private static final Duration ERROR_TIMEOUT = Duration.ofSeconds(Long.getLong("arkeeper.readErrorSeconds", 120));
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private record Place(String file, long offset) {}
+
+    private final DatabaseFiles files;
+    private final FileBytes.Opener opener;
+    private final LongSupplier nanos;
+    private Map<Place, Long> failsSince = Map.of();
+
+    public RepeatedReading(DatabaseFiles files) {
+        this(files, FileBytes::open, System::nanoTime);
+    }
+
+    RepeatedReading(DatabaseFiles files, FileBytes.Opener opener, LongSupplier nanos) {
+        this.files = files;
+        this.opener = opener;
+        this.nanos = nanos;
+    }
+
+    DatabaseState await() throws IOException {
+        Optional<DatabaseState> verdict = read();
+        while (verdict.isEmpty()) {
+            try {
+                Thread.sleep(INTERVAL);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("stopped while it waited for a read error to pass");
+            }
+            verdict = read();
+        }
+        return verdict.get();
+    }
+
+    /**
+     * Reads what a start needs, once. Empty while a read error may still pass.
+     *
+     * @throws IOException if a volume fails as a whole
+     */
+    public Optional<DatabaseState> read() throws IOException {
+        try {
+            LineageFile.read(files.snapshots()); // the start needs it next
+            DatabaseState state = new DatabaseReader(files, opener).readForStart();
+            return haveLasted(state.readErrors()) ? Optional.of(state) : Optional.empty();
+        } catch (UnreadableNote e) {
+            String name = e.file().getFileName().toString();
+            if (haveLasted(List.of(Finding.readError(name, 0, e.getCause().getMessage())))) {
+                LOG.warn("goes on without {}, which stays unreadable; check the disk", e.file());
+                DurableFile.replace(e.file(), ""); // which each reader takes for a damaged note
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            failsSince = Map.of();
+            throw e;
+        }
+    }
+
+    private boolean haveLasted(List<Finding> errors) throws IOException {
+        if (!errors.isEmpty()) {
+            requireLogVolume();
+        }
+        long now = nanos.getAsLong();
+        Map<Place, Long> failing = new HashMap<>();
+        for (Finding error : errors) {
+            Place place = new Place(error.file(), error.offset());
+            if (failing.put(place, failsSince.getOrDefault(place, now)) == null && !failsSince.containsKey(place)) {
+                LOG.warn(
+                        "{}; reads it again, and takes it for damage if that stays so for {}s",
+                        error,
+                        ERROR_TIMEOUT.toSeconds());
+            }
+        }
+        failsSince = failing;
+        return failing.values().stream().allMatch(since -> now - since >= ERROR_TIMEOUT.toNanos());
+    }
+
+    /** For the volume of the snapshots, the epochs have shown that it works. */
+    private void requireLogVolume() throws IOException {
+        Path note = files.logs().resolveSibling(DatabaseLocator.MEMBER_NOTE);
+        try {
+            Files.readAllBytes(note);
+        } catch (NoSuchFileException e) {
+            LOG.debug("{} is on the volume of the snapshots, or on a new one", files.logs());
+        }
+    }
+}

@@ -1,4 +1,4 @@
-# Everything a developer does here. `make` alone shows this list. What soak, test-cluster, test-suites and the benches
+# Everything a developer does here. `make` alone shows this list. What soak, twin, test-cluster, test-suites and the benches
 # find goes to docs/measurements.md.
 SHELL := /bin/bash
 # the JDK is found the way ./arkeeper finds it, because `java` may be an older one
@@ -6,7 +6,7 @@ MVN := source scripts/jdk && find_jdk && mvn -B -ntp
 EMULATION_TIMEOUT := -Djunit.jupiter.execution.timeout.default=60m
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-integration test-long coverage test-zookeeper test-suites format generate test-arm64 test-machines test-elections test-cluster bench-all bench-cluster bench-handover bench-load bench-flood bench-watches bench-join bench-storage bench-healing bench-checks bench-adopt bench-backup bench-data bench-history bench-export bench-malformed soak release clean
+.PHONY: help build check test test-integration test-long coverage test-zookeeper test-suites format generate test-arm64 test-machines test-elections test-cluster bench-all bench-cluster bench-handover bench-load bench-flood bench-watches bench-join bench-storage bench-healing bench-checks bench-adopt bench-backup bench-data bench-history bench-export bench-malformed soak twin release clean
 
 help: ## Show this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z0-9-]+):.*## (.*)/  make \1\t\2/' | expand -t 23
@@ -118,6 +118,9 @@ bench-malformed: ## Measure what a client notices of malformed messages
 
 soak: ## Run random faults: MINUTES=60, SEED=n to repeat a round, PAUSE=30 ms between requests; all faults only as root
 	@SEED=$(SEED) PAUSE=$(PAUSE) scripts/soak $(MINUTES)
+
+twin: ## Disturb members and plain servers alike, as root: MINUTES=60, SEED=n; or CASES=NAME, TIMES=5; RELEASE=COMMIT for its members
+	@SEED=$(SEED) CASES='$(CASES)' TIMES=$(TIMES) RELEASE=$(RELEASE) scripts/twin $(MINUTES)
 
 release: ## Build what is published, signed with KEY=~/arkeeper-keys/arkeeper.key, into FOLDER=release
 	@scripts/release

@@ -90,6 +90,11 @@ public final class SlowFsync {
         return Map.of("LD_PRELOAD", library.toString(), "ARKEEPER_POD_NAME", pod);
     }
 
+    /** For {@code LD_PRELOAD}, as the last of several libraries. */
+    public Path library() {
+        return library;
+    }
+
     public void delay(String pod, Duration delay) throws IOException {
         Path written = Files.writeString(delays.resolveSibling("next-fsync-delay"), Long.toString(delay.toMillis()));
         Files.move(written, delays.resolve(pod), StandardCopyOption.ATOMIC_MOVE);

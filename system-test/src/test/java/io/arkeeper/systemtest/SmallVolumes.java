@@ -1,5 +1,6 @@
 package io.arkeeper.systemtest;
 
+import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -60,6 +61,19 @@ public final class SmallVolumes implements AutoCloseable {
             if (!String.valueOf(e.getMessage()).contains("No space left")) {
                 throw new UncheckedIOException(e);
             }
+        }
+    }
+
+    /** Fills a volume of ext4 within milliseconds. Its {@code fallocate} keeps the blocks that it got before it fails. */
+    public static void fillAtOnce(Path volume) throws IOException {
+        long all = Files.getFileStore(volume).getTotalSpace();
+        String said = Tool.require("fallocate")
+                .arguments(
+                        "--length", Long.toString(all), volume.resolve(FILLER).toString())
+                .run()
+                .output();
+        if (Files.getFileStore(volume).getUsableSpace() > all / 100) {
+            throw new IOException("fallocate has not filled %s: %s".formatted(volume, said));
         }
     }
 

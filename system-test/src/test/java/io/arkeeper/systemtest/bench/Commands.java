@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param heap of each, as {@code -Xmx} takes it
  * @param settings of members, lines of {@code member.properties}
  */
-record Commands(Path home, Path work, int most, String heap, List<String> settings) {
+public record Commands(Path home, Path work, int most, String heap, List<String> settings) {
 
     Commands(Path home, Path work, int most, String heap) {
         this(home, work, most, heap, List.of());
@@ -62,7 +62,7 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
      * @param keys for TLS with clients and between servers
      * @param zooCfg further lines, which take precedence
      */
-    ProcessBuilder plain(IntFunction<String> addresses, int ordinal, Optional<ClientFiles> keys, String zooCfg)
+    public ProcessBuilder plain(IntFunction<String> addresses, int ordinal, Optional<ClientFiles> keys, String zooCfg)
             throws IOException {
         return plain(
                 ordinal,
@@ -107,7 +107,7 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
                     syncLimit=5
                     maxClientCnxns=1000
                     admin.enableServer=false
-                    4lw.commands.whitelist=srvr
+                    4lw.commands.whitelist=srvr,ruok
                     %s""".formatted(data, members));
         }
         Path logback = Files.writeString(directory.resolve("logback.xml"), """
@@ -124,7 +124,7 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
     }
 
     /** Sets the wanted number of members, which running members read too. */
-    void wantServers(int servers) throws IOException {
+    public void wantServers(int servers) throws IOException {
         for (int ordinal = 0; ordinal < most; ordinal++) {
             Path directory = Files.createDirectories(work.resolve("m" + ordinal));
             Path next = Files.writeString(directory.resolve("next"), "servers=%d\n".formatted(servers));
@@ -139,12 +139,19 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
 
     /** The same with more in its environment. */
     ProcessBuilder member(int subnet, int ordinal, Map<String, String> more, String... options) throws IOException {
+        return member(addresses(subnet), ordinal, more, options);
+    }
+
+    /** The same in any network. */
+    public ProcessBuilder member(
+            IntFunction<String> addresses, int ordinal, Map<String, String> more, String... options)
+            throws IOException {
         Path directory = Files.createDirectories(work.resolve("m" + ordinal));
         Files.writeString(
                 directory.resolve("hosts"),
                 IntStream.range(0, most)
                         .mapToObj(other -> "%s zk-%d.zk-headless.bench.svc.cluster.local\n"
-                                .formatted(address(subnet, other), other))
+                                .formatted(addresses.apply(other), other))
                         .collect(Collectors.joining()));
         List<String> properties = new ArrayList<>(settings);
         properties.add("service=zk-headless");
@@ -162,19 +169,27 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
         builder.environment().put("ARKEEPER_NAMESPACE", "bench");
         builder.environment().put("ARKEEPER_CONFIG", directory.toString());
         builder.environment().put("ARKEEPER_DATA", directory.resolve("data").toString());
-        builder.environment().put("ARKEEPER_BIND_ADDRESS", address(subnet, ordinal));
+        builder.environment().put("ARKEEPER_BIND_ADDRESS", addresses.apply(ordinal));
         builder.environment().putAll(more);
         return builder;
     }
 
+    public Path volumeOfMember(int ordinal) {
+        return work.resolve("m" + ordinal).resolve("data");
+    }
+
+    public Path volumeOfPlain(int ordinal) {
+        return work.resolve("p" + ordinal).resolve("data");
+    }
+
     /** Does what a member's hourly purge does. */
     void purgeMember(int ordinal) throws IOException {
-        Path volume = work.resolve("m" + ordinal).resolve("data");
+        Path volume = volumeOfMember(ordinal);
         new OldFiles(new DatabaseFiles(volume.resolve("data"), volume.resolve("log"))).purge(3);
     }
 
     void purgePlain(int ordinal) throws IOException {
-        Path data = work.resolve("p" + ordinal).resolve("data");
+        Path data = volumeOfPlain(ordinal);
         new OldFiles(new DatabaseFiles(data, data)).purge(3);
     }
 
@@ -188,7 +203,7 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
 
     /** Deletes the database of a plain server that does not run. */
     void wipePlain(int ordinal) throws IOException {
-        delete(work.resolve("p" + ordinal).resolve("data"));
+        delete(volumeOfPlain(ordinal));
     }
 
     private static List<Path> snapshotsIn(Path directory) throws IOException {
@@ -200,7 +215,7 @@ record Commands(Path home, Path work, int most, String heap, List<String> settin
 
     /** Deletes the volume of a member that does not run. */
     void emptyMember(int ordinal) throws IOException {
-        delete(work.resolve("m" + ordinal).resolve("data"));
+        delete(volumeOfMember(ordinal));
     }
 
     void deleteData() throws IOException {

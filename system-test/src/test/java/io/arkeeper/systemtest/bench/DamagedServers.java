@@ -2,11 +2,13 @@ package io.arkeeper.systemtest.bench;
 
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.systemtest.ZnodeDump;
 import io.arkeeper.systemtest.bench.LoadReport.Contender;
+import io.arkeeper.systemtest.bench.SupervisedServer.Probe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,8 +49,7 @@ final class DamagedServers {
     private final Path work;
     private final Path original;
     private final Commands commands;
-    private final Map<Integer, Server> servers = new TreeMap<>();
-    private final Map<Integer, Integer> exits = new TreeMap<>();
+    private final Map<Integer, SupervisedServer> servers = new TreeMap<>();
     private final ZnodeDump expected;
 
     DamagedServers(Contender contender, Path home, Path root) throws Exception {
@@ -69,9 +70,8 @@ final class DamagedServers {
 
     /** The waits for each server make sure that all have logged everything. */
     private void write(int epoch) throws Exception {
-        for (Server server : servers.values()) {
-            server.millisUntilServing();
-        }
+        await("all serve").atMost(Duration.ofMinutes(3)).until(() -> servers.values().stream()
+                .allMatch(SupervisedServer::hasMode));
         RandomData data = new RandomData(100);
         try (ZooKeeper client = Members.connect(clients(0), new ZKClientConfig())) {
             client.create("/epoch" + epoch, null, OPEN_ACL_UNSAFE, PERSISTENT);
@@ -95,16 +95,13 @@ final class DamagedServers {
         }
     }
 
-    /** A server that exits is started again, as Kubernetes does. A member can exit to heal while its data are read. */
+    /** A member can exit to heal while its data are read. */
     private Outcome watch() throws Exception {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         Set<Integer> right = new TreeSet<>();
         while (right.size() < Ensemble.SERVERS) {
             for (int ordinal = 0; ordinal < Ensemble.SERVERS; ordinal++) {
-                if (!servers.get(ordinal).process().isAlive() && exits.merge(ordinal, 1, Integer::sum) < MOST_EXITS) {
-                    start(ordinal);
-                } else if (!right.contains(ordinal)
-                        && servers.get(ordinal).srvr().contains("Mode:")) {
+                if (!right.contains(ordinal) && servers.get(ordinal).hasMode()) {
                     long began = System.nanoTime();
                     Optional<ZnodeDump> served = ZnodeDump.ifServing(clients(ordinal));
                     if (served.isEmpty()) {
@@ -113,12 +110,12 @@ final class DamagedServers {
                     if (!served.get().equals(expected)) {
                         return Outcome.WRONG;
                     }
-                    deadline += System.nanoTime() - began; // no other server was restarted or asked meanwhile
+                    deadline += System.nanoTime() - began; // no other server was asked meanwhile
                     right.add(ordinal);
                 }
             }
             boolean isInACrashLoop = right.size() == Ensemble.SERVERS - 1
-                    && exits.values().stream().anyMatch(times -> times >= MOST_EXITS);
+                    && servers.values().stream().anyMatch(server -> server.exits() >= MOST_EXITS);
             if (right.size() < Ensemble.SERVERS && (isInACrashLoop || System.nanoTime() > deadline)) {
                 return Outcome.DOWN;
             }
@@ -141,7 +138,6 @@ final class DamagedServers {
     }
 
     private void startAll() throws IOException {
-        exits.clear();
         for (int ordinal = 0; ordinal < Ensemble.SERVERS; ordinal++) {
             start(ordinal);
         }
@@ -152,11 +148,22 @@ final class DamagedServers {
                 ? commands.plain(
                         Commands.addresses(SUBNET), ordinal, Optional.empty(), "snapCount=%d\n".formatted(SNAP_COUNT))
                 : commands.member(SUBNET, ordinal);
-        servers.put(ordinal, Server.start(command, Commands.address(SUBNET, ordinal), work.resolve(ordinal + ".log")));
+        Probe probe = contender == Contender.PLAIN ? Probe.RUOK : Probe.LIVEZ;
+        servers.put(
+                ordinal,
+                SupervisedServer.started(
+                        command,
+                        Commands.address(SUBNET, ordinal),
+                        probe,
+                        Duration.ZERO,
+                        work.resolve(ordinal + ".log")));
     }
 
     private void stop() {
-        servers.values().forEach(server -> server.process().destroyForcibly());
-        servers.values().forEach(server -> server.process().onExit().join());
+        for (SupervisedServer server : servers.values()) { // all at once, before the others begin another epoch
+            server.suspendRestarts();
+            server.process().ifPresent(ProcessHandle::destroyForcibly);
+        }
+        servers.values().forEach(SupervisedServer::close);
     }
 }

@@ -58,10 +58,15 @@ record Server(Process process, String address, long startedNanos) implements Aut
 
     /** The response to {@code srvr}; empty if it does not listen. */
     String srvr() {
+        return ask(address, "srvr", 200, 500);
+    }
+
+    /** The response to a four-letter word; empty if none comes in time. */
+    static String ask(String address, String word, int connectMillis, int responseMillis) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, CLIENT_PORT), 200);
-            socket.setSoTimeout(500);
-            socket.getOutputStream().write("srvr".getBytes(UTF_8));
+            socket.connect(new InetSocketAddress(address, CLIENT_PORT), connectMillis);
+            socket.setSoTimeout(responseMillis);
+            socket.getOutputStream().write(word.getBytes(UTF_8));
             socket.getOutputStream().flush();
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.arkeeper.systemtest.network;
 
 import io.arkeeper.core.MemberId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -255,6 +256,20 @@ public final class NamespaceNetwork implements OwnAddresses, AutoCloseable {
     public synchronized void slowDown(int member) {
         slow.add(member);
         Tools.require("", discipline(member, slowness.orElseThrow()));
+    }
+
+    /** Lets these links deliver their bytes again. */
+    public synchronized void release(Set<Link> links) {
+        stalled.removeAll(links);
+        apply();
+    }
+
+    /** Ends the cuts and the losses of these members, while the others keep theirs. */
+    public synchronized void reconnect(Collection<Integer> members) {
+        cut.removeIf(link -> members.contains(link.from()) || members.contains(link.to()));
+        withoutClients.removeAll(members);
+        members.forEach(lossy::remove);
+        apply();
     }
 
     /** Removes all faults. */

@@ -10,6 +10,7 @@ public record Breakpoint(Call call, String name, int skipped) {
 
     /** The calls of the C library at which a member can stop. */
     public enum Call {
+        BEFORE_READ,
         BEFORE_WRITE,
         BEFORE_RENAME,
         AFTER_RENAME,

@@ -29,22 +29,33 @@ public final class Breakpoints {
             /* The file is named by its path, or else by its descriptor. */
             static void pass(const char *call, const char *path, int descriptor) {
                 char set[4096], other[4200], target[4096] = "", wanted[32], name[256];
-                int skipped, error = errno;
+                int skipped, onlyThread, error = errno;
                 snprintf(set, sizeof set, "%s/%s", FOLDER, getenv("ARKEEPER_POD_NAME"));
                 FILE *breakpoint = fopen(set, "re");
                 if (breakpoint) {
-                    int fields = fscanf(breakpoint, "%31s %255s %d", wanted, name, &skipped);
+                    int fields = fscanf(breakpoint, "%31s %255s %d %d", wanted, name, &skipped, &onlyThread);
                     fclose(breakpoint);
                     snprintf(other, sizeof other, "/proc/self/fd/%d", descriptor);
                     if (!path) path = readlink(other, target, sizeof target - 1) > 0 ? target : "";
-                    if (fields == 3 && !strcmp(call, wanted) && !fnmatch(name, basename(path), 0)
+                    if (fields == 4 && !strcmp(call, wanted) && !fnmatch(name, basename(path), 0)
                             && __atomic_fetch_add(&passed, 1, __ATOMIC_SEQ_CST) == skipped) {
                         snprintf(other, sizeof other, "%s.reached", set);
                         REAL(rename)(set, other);
-                        raise(SIGSTOP);
+                        if (!onlyThread) raise(SIGSTOP);
+                        while (onlyThread && !access(other, F_OK)) usleep(10000);
                     }
                 }
                 errno = error;
+            }
+
+            ssize_t read(int file, void *bytes, size_t count) {
+                pass("BEFORE_READ", NULL, file);
+                return REAL(read)(file, bytes, count);
+            }
+
+            ssize_t pread64(int file, void *bytes, size_t count, off64_t offset) {
+                pass("BEFORE_READ", NULL, file);
+                return REAL(pread64)(file, bytes, count, offset);
             }
 
             ssize_t write(int file, const void *bytes, size_t count) {
@@ -92,10 +103,25 @@ public final class Breakpoints {
         return "extraEnv: [{name: LD_PRELOAD, value: ':%s'}]".formatted(library);
     }
 
+    /** For {@code LD_PRELOAD}. A process that is no member needs a pod's name in {@code ARKEEPER_POD_NAME}. */
+    public Path library() {
+        return library;
+    }
+
     /** A process takes only one breakpoint, before it starts or while it runs. */
     public void set(String pod, Breakpoint at) throws IOException {
+        set(pod, at, false);
+    }
+
+    /** The same, but only the calling thread waits, until {@link #clear()}. */
+    public void holdThread(String pod, Breakpoint at) throws IOException {
+        set(pod, at, true);
+    }
+
+    private void set(String pod, Breakpoint at, boolean onlyThread) throws IOException {
         Path written = Files.writeString(
-                folder.resolveSibling("next-breakpoint"), "%s %s %d".formatted(at.call(), at.name(), at.skipped()));
+                folder.resolveSibling("next-breakpoint"),
+                "%s %s %d %d".formatted(at.call(), at.name(), at.skipped(), onlyThread ? 1 : 0));
         Files.move(written, folder.resolve(pod), ATOMIC_MOVE);
     }
 
@@ -105,7 +131,11 @@ public final class Breakpoints {
                 .anyMatch(file -> file.toString().endsWith(".reached"));
     }
 
-    /** Removes all breakpoints. A member that has reached one stays frozen. */
+    public boolean isReachedBy(String pod) {
+        return Files.exists(folder.resolve(pod + ".reached"));
+    }
+
+    /** Removes all breakpoints. A member that one has frozen stays frozen. */
     public void clear() throws IOException {
         for (Path file : Directories.list(folder)) {
             Files.delete(file);

@@ -1,6 +1,5 @@
 package io.arkeeper.systemtest.power;
 
-import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.systemtest.FrozenProcesses;
 import io.arkeeper.systemtest.TestPods;
@@ -9,19 +8,52 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Puts each volume of some pods on a file system of its own, and cuts their power. Close it after the pods. */
 public final class PowerSupply implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private final TestPods pods;
-    private final Map<String, List<LoopVolume>> volumes = new HashMap<>();
+    /** What restarts the pods' processes. */
+    public interface Supervisor {
 
-    private PowerSupply(TestPods pods) {
+        Optional<ProcessHandle> process(String pod);
+
+        /** Keeps a pod from starting again. Its process is frozen, and is killed afterwards. */
+        void stop(String pod);
+
+        /** Waits until it knows that these pods have ended. */
+        void awaitEnd(List<String> pods);
+    }
+
+    private record OfPods(TestPods pods) implements Supervisor {
+
+        @Override
+        public Optional<ProcessHandle> process(String pod) {
+            return pods.status(pod).process().flatMap(id -> ProcessHandle.of(id.pid()));
+        }
+
+        @Override
+        public void stop(String pod) {
+            pods.stop(pod); // a frozen process never handles the SIGTERM
+        }
+
+        @Override
+        public void awaitEnd(List<String> some) {
+            pods.await(some + " have ended", TIMEOUT, all -> all.stream()
+                    .noneMatch(status ->
+                            some.contains(status.pod()) && status.state().hasProcess()));
+        }
+    }
+
+    private final Supervisor pods;
+    private final Map<String, List<LoopVolume>> volumes = new LinkedHashMap<>();
+
+    private PowerSupply(Supervisor pods) {
         this.pods = pods;
     }
 
@@ -37,10 +69,28 @@ public final class PowerSupply implements AutoCloseable {
 
     /** @param bytes of each volume; its image is sparse */
     public static PowerSupply of(TestPods pods, FileSystem type, long bytes) throws IOException {
+        Map<String, List<Path>> claims = new LinkedHashMap<>();
+        for (String pod : pods.pods()) {
+            claims.put(pod, Directories.list(pods.data(pod).getParent(), claim -> claim.toString()
+                    .endsWith("-" + pod)));
+        }
+        return of(new OfPods(pods), claims, pods.directory().root().resolve("images"), type, bytes);
+    }
+
+    /** @param claims the folders of each pod's volumes: that of the data, and that of the transaction log if it has one */
+    public static PowerSupply of(
+            Supervisor pods, Map<String, List<Path>> claims, Path images, FileSystem type, long bytes)
+            throws IOException {
+        Files.createDirectories(images);
         PowerSupply power = new PowerSupply(pods);
         try {
-            for (String pod : pods.pods()) {
-                power.volumes.put(pod, volumesOf(pods, pod, type, bytes));
+            for (String pod : claims.keySet()) {
+                power.volumes.put(
+                        pod,
+                        claims.get(pod).stream()
+                                .map(claim -> new LoopVolume(
+                                        type, bytes, images.resolve(pod + "-" + claim.getFileName()), claim))
+                                .toList());
                 power.replaceVolumes(pod);
             }
             return power;
@@ -48,16 +98,6 @@ public final class PowerSupply implements AutoCloseable {
             power.close();
             throw e;
         }
-    }
-
-    /** That of the data, and that of the transaction log if it has one. */
-    private static List<LoopVolume> volumesOf(TestPods pods, String pod, FileSystem type, long bytes)
-            throws IOException {
-        Path images = Files.createDirectories(pods.directory().root().resolve("images"));
-        return Directories.list(pods.data(pod).getParent()).stream()
-                .filter(claim -> claim.toString().endsWith("-" + pod))
-                .map(claim -> new LoopVolume(type, bytes, images.resolve(claim.getFileName()), claim))
-                .toList();
     }
 
     /** Gives a stopped pod empty volumes. Deleted files could return at the next cut. */
@@ -74,7 +114,7 @@ public final class PowerSupply implements AutoCloseable {
 
     /** Cuts the power of all pods. */
     public void cut(Journal journal) throws IOException {
-        cut(pods.pods(), journal);
+        cut(List.copyOf(volumes.keySet()), journal);
     }
 
     /**
@@ -85,7 +125,7 @@ public final class PowerSupply implements AutoCloseable {
         List<LoopVolume> affected = new ArrayList<>();
         some.forEach(pod -> affected.addAll(volumes.get(pod)));
         try (FrozenProcesses _ = FrozenProcesses.of(processes(some))) {
-            some.forEach(pods::stop); // a frozen process never handles the SIGTERM
+            some.forEach(pods::stop);
             for (LoopVolume volume : affected) {
                 if (journal == Journal.COMMITTED) {
                     volume.commitJournal();
@@ -93,20 +133,14 @@ public final class PowerSupply implements AutoCloseable {
                 volume.copy();
             }
         }
-        pods.await(some + " have ended", TIMEOUT, all -> all.stream()
-                .noneMatch(
-                        status -> some.contains(status.pod()) && status.state().hasProcess()));
+        pods.awaitEnd(some);
         for (LoopVolume volume : affected) {
             volume.mountCopy();
         }
     }
 
     private List<ProcessHandle> processes(List<String> some) {
-        return some.stream()
-                .map(pods::status)
-                .map(PodStatus::process)
-                .flatMap(process -> process.flatMap(id -> ProcessHandle.of(id.pid())).stream())
-                .toList();
+        return some.stream().flatMap(pod -> pods.process(pod).stream()).toList();
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.apache.zookeeper.client.HostProvider;
 public final class Clients implements AutoCloseable {
 
     private static final int PORT = 2181;
-    private static final int SESSION_MILLIS = 40_000;
+    private static final Duration SESSION = Duration.ofSeconds(40);
     private static final int RETRY_MILLIS = 200;
 
     private final List<String> addresses;
@@ -46,6 +46,11 @@ public final class Clients implements AutoCloseable {
 
     /** A client that tries these servers first, and then the others. */
     public CuratorFramework at(int... ordinals) {
+        return at(SESSION, ordinals);
+    }
+
+    /** The same with another session timeout. */
+    public CuratorFramework at(Duration session, int... ordinals) {
         List<String> order = IntStream.concat(IntStream.of(ordinals), IntStream.range(0, addresses.size()))
                 .distinct()
                 .mapToObj(addresses::get)
@@ -55,7 +60,7 @@ public final class Clients implements AutoCloseable {
                 .zookeeperFactory((servers, timeout, watcher, readOnly) ->
                         new ZooKeeper(servers, timeout, watcher, readOnly, new OrderedHosts(order)))
                 .ensembleTracker(false)
-                .sessionTimeoutMs(SESSION_MILLIS)
+                .sessionTimeoutMs(Math.toIntExact(session.toMillis()))
                 .retryPolicy(new RetryUntilElapsed(Math.toIntExact(Recipe.DEADLINE.toMillis()), RETRY_MILLIS))
                 .build();
         client.getConnectionStateListenable().addListener((_, state) -> {

@@ -1,0 +1,221 @@
+package io.arkeeper.systemtest.twin;
+
+import static org.awaitility.Awaitility.await;
+
+import io.arkeeper.member.storage.DatabaseFiles;
+import io.arkeeper.member.storage.Layout;
+import io.arkeeper.systemtest.bench.Commands;
+import io.arkeeper.systemtest.bench.SupervisedServer;
+import io.arkeeper.systemtest.bench.SupervisedServer.Probe;
+import io.arkeeper.systemtest.network.Link;
+import io.arkeeper.systemtest.power.FileSystem;
+import io.arkeeper.systemtest.power.PowerSupply;
+import io.arkeeper.systemtest.twin.Disturbance.When;
+import io.arkeeper.systemtest.twin.Disturbance.With;
+import io.arkeeper.systemtest.twin.Equipment.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The members or the plain servers of one case, on new volumes. Only this class tells the two kinds apart. */
+final class Side implements AutoCloseable, PowerSupply.Supervisor {
+
+    /** For steps that must succeed, also on a busy machine. */
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static final long VOLUME_BYTES = 160L << 20;
+
+    /** Leaves processor time to the other side during a crash loop. */
+    private static final Duration BACK_OFF_STEP = Duration.ofSeconds(3);
+
+    /** A new log then begins after 500 to 1,000 writes. */
+    private static final String SMALL_LOGS = "snapCount=1000";
+
+    /** The leader then does not read its log for a follower that lags, but sends a full copy. */
+    private static final String NO_SYNC_FROM_LOG = "snapshotSizeFactor=-1";
+
+    private final Equipment equipment;
+    private final Disturbance disturbance;
+    private final Path work;
+    private final Commands commands;
+    private final List<String> zooCfg = new ArrayList<>();
+    private final Map<String, Node> nodes = new LinkedHashMap<>();
+    private final Map<Role, Node> roles = new EnumMap<>(Role.class);
+    private Optional<PowerSupply> power = Optional.empty();
+
+    /** @param work gets the servers' logs and the images of their volumes */
+    Side(Equipment equipment, Disturbance disturbance, Path work) {
+        this.equipment = equipment;
+        this.disturbance = disturbance;
+        this.work = work;
+        if (disturbance.with() == With.NO_FORCE_SYNC) {
+            zooCfg.add("forceSync=no");
+        }
+        if (disturbance.when() == When.NEW_LOG) {
+            zooCfg.add(SMALL_LOGS);
+        }
+        if (disturbance.when() == When.FULL_COPY) {
+            zooCfg.add(NO_SYNC_FROM_LOG);
+        }
+        List<String> settings = zooCfg.stream().map("zooCfg."::concat).toList();
+        commands =
+                new Commands(equipment.home(), work, disturbance.with().roles().size(), "128m", settings);
+    }
+
+    /** Returns when all serve. */
+    void start() throws IOException {
+        Map<String, List<Path>> claims = new LinkedHashMap<>();
+        for (int ordinal = 0; ordinal < commands.most(); ordinal++) {
+            claims.put(pod(ordinal), volumes(ordinal));
+            for (Path volume : volumes(ordinal)) {
+                Files.createDirectories(volume);
+            }
+        }
+        power = Optional.of(PowerSupply.of(this, claims, work.resolve("images"), FileSystem.EXT4, VOLUME_BYTES));
+        if (equipment.kind() == Kind.MEMBERS) {
+            commands.wantServers(commands.most());
+        }
+        for (int ordinal = 0; ordinal < commands.most(); ordinal++) {
+            nodes.put(pod(ordinal), start(ordinal));
+        }
+        until("all serve", () -> nodes().stream().allMatch(node -> node.server().hasMode()));
+        until("one leads", this::findRoles);
+    }
+
+    private Node start(int ordinal) throws IOException {
+        Path data = volumes(ordinal).getFirst();
+        Optional<Path> log = volumes(ordinal).stream().skip(1).findFirst();
+        return switch (equipment.kind()) {
+            case MEMBERS -> {
+                Map<String, String> environment = log.map(own -> Map.of("ARKEEPER_TXN_LOG", own.toString()))
+                        .orElse(Map.of());
+                Layout layout = Layout.MEMBER.below(data);
+                yield start(
+                        ordinal,
+                        commands.member(equipment::address, ordinal, environment),
+                        Probe.LIVEZ,
+                        DatabaseFiles.in(layout.data(), log.orElse(layout.logs())));
+            }
+            case PLAIN -> {
+                List<String> lines = new ArrayList<>(zooCfg);
+                log.ifPresent(own -> lines.add("dataLogDir=" + own));
+                yield start(
+                        ordinal,
+                        commands.plain(equipment::address, ordinal, Optional.empty(), String.join("\n", lines)),
+                        Probe.RUOK,
+                        DatabaseFiles.in(data, log.orElse(data)));
+            }
+        };
+    }
+
+    private Node start(int ordinal, ProcessBuilder command, Probe probe, DatabaseFiles files) {
+        String pod = pod(ordinal);
+        SupervisedServer server = SupervisedServer.started(
+                equipment.equip(command, ordinal, pod),
+                equipment.address(ordinal),
+                probe,
+                BACK_OFF_STEP,
+                work.resolve(pod + ".log"));
+        return new Node(pod, equipment.place(ordinal), server, volumes(ordinal), files);
+    }
+
+    private static String pod(int ordinal) {
+        return "zk-" + ordinal;
+    }
+
+    private List<Path> volumes(int ordinal) {
+        Path data =
+                equipment.kind() == Kind.MEMBERS ? commands.volumeOfMember(ordinal) : commands.volumeOfPlain(ordinal);
+        return disturbance.with() == With.LOG_VOLUME ? List.of(data, data.resolveSibling("txnlog")) : List.of(data);
+    }
+
+    private boolean findRoles() {
+        Optional<Node> leader =
+                nodes().stream().filter(node -> node.server().leads()).findFirst();
+        leader.ifPresent(first -> {
+            List<Node> ordered =
+                    Stream.concat(Stream.of(first), nodes().stream()).distinct().toList();
+            for (int i = 0; i < ordered.size(); i++) {
+                roles.put(Role.values()[i], ordered.get(i));
+            }
+            roles.forEach((role, node) -> node.server().note("takes this server for the " + role));
+        });
+        return leader.isPresent();
+    }
+
+    void until(String what, Callable<Boolean> condition) {
+        await("%s: %s".formatted(equipment.kind(), what))
+                .atMost(TIMEOUT)
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions() // those of the other side
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(100))
+                .until(condition);
+    }
+
+    Equipment equipment() {
+        return equipment;
+    }
+
+    PowerSupply power() {
+        return power.orElseThrow();
+    }
+
+    List<Node> nodes() {
+        return List.copyOf(nodes.values());
+    }
+
+    Node node(Role role) {
+        return roles.get(role);
+    }
+
+    List<Node> nodes(List<Role> some) {
+        return some.stream().map(roles::get).toList();
+    }
+
+    /** Both directions between each of these and each other server. */
+    Set<Link> linksOf(List<Node> some) {
+        return some.stream()
+                .flatMap(one -> nodes().stream()
+                        .filter(other -> !other.equals(one))
+                        .flatMap(other -> Link.between(one.place(), other.place()).stream()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Adds a line to each server's log. */
+    void note(String what) {
+        nodes().forEach(node -> node.server().note(what));
+    }
+
+    @Override
+    public Optional<ProcessHandle> process(String pod) {
+        return nodes.get(pod).server().process();
+    }
+
+    @Override
+    public void stop(String pod) {
+        nodes.get(pod).server().suspendRestarts();
+    }
+
+    @Override
+    public void awaitEnd(List<String> pods) {
+        pods.forEach(pod -> nodes.get(pod).server().stop());
+    }
+
+    @Override
+    public void close() {
+        nodes().forEach(node -> node.server().close());
+        power.ifPresent(PowerSupply::close);
+    }
+}

@@ -1,0 +1,38 @@
+package io.arkeeper.systemtest.twin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** A fixed sample of what {@code make twin} runs for long, with each moment and each setup. */
+@TestInstance(Lifecycle.PER_CLASS)
+final class TwinST {
+
+    static final List<String> SAMPLE = List.of(
+            "deleted-logs:all+kill:leader/proposal/defaults/3s",
+            "full-disk:all/start/defaults/12s",
+            "power-cut:all/new-log/no-force-sync/1s",
+            "read-errors:all/start/log-volume/3s",
+            "write-errors:follower+pause:leader/full-copy/defaults/3s",
+            "hanging-disk:majority+lost-packets:all/election/defaults/3s",
+            "slow-disk:leader,power-cut-after-journal:leader/term/single-server/1s");
+
+    @AutoClose
+    private final Twins twins = Twins.onThisMachine();
+
+    TwinST() throws IOException {}
+
+    @ParameterizedTest
+    @FieldSource("SAMPLE")
+    void membersAreNotWorseThanPlainServers(String name) throws Exception {
+        Result result = twins.run(Disturbance.named(name), "sample");
+
+        assertThat(result.hasPassed()).withFailMessage(result::details).isTrue();
+    }
+}

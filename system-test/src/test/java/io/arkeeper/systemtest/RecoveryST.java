@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
@@ -22,6 +23,8 @@ final class RecoveryST {
 
     private static final String UP = "arkeeper up -d --set heap=128M,purgeHours=0 --timeout ";
     private static final String RECOVER = "arkeeper recover --accept-loss --timeout 120";
+
+    private static final int BLOCK = 4096; // bytes
 
     @TempDir
     private Path root;
@@ -60,6 +63,41 @@ final class RecoveryST {
             try (ZooKeeper client = shell.connect()) {
                 assertThat(client.getChildren("/later", false)).hasSizeGreaterThanOrEqualTo(19);
             }
+        }
+    }
+
+    @Test
+    void aSingleMemberKeepsEachTransactionBeforeAnUnreadableBlock() throws Exception {
+        FailingDisk disk = FailingDisk.compiledIn(root.resolve("library"));
+        Files.writeString(
+                root.resolve("values.yaml"),
+                "extraEnv: [{name: LD_PRELOAD, value: ':%s'}, {name: JDK_JAVA_OPTIONS, value: -Darkeeper.readErrorSeconds=1}]"
+                        .formatted(disk.library()));
+        String up = "arkeeper up -d -f values.yaml --set heap=128M,servers=1 --timeout ";
+        try (LocalShell shell = new LocalShell(root)) {
+            shell.run(up + 300);
+            try (ZooKeeper client = shell.connect()) {
+                Children.create(client, "/before", 200);
+                client.setData("/before", new byte[4 * BLOCK], -1);
+            }
+            Path volume = volume(shell.members().getFirst());
+            shell.run("arkeeper down");
+            Path log = files(volume).listLogs().getLast().file();
+            long block = (lastByte(log) / BLOCK - 2L) * BLOCK;
+            disk.failReads(log, block, block + BLOCK);
+            shell.run(up + "1 || true");
+            awaitRefusals(shell, 1);
+
+            assertThat(shell.run(2, "arkeeper recover")).contains("Repair the storage");
+            shell.run(RECOVER);
+
+            try (ZooKeeper client = shell.connect()) {
+                assertThat(client.getChildren("/before", false)).hasSize(200);
+                assertThat(client.exists("/before", false).getVersion()).isZero();
+            }
+            DatabaseState copy = files(volume.resolve("backup")).read();
+            assertThat(copy.starts()).isFalse();
+            assertThat(copy.lost()).as("the session's end, behind the block").isPositive();
         }
     }
 

@@ -20,7 +20,8 @@ public record DatabaseFacts(
         OptionalLong acceptedEpoch,
         OptionalLong currentEpoch,
         List<Place> findings,
-        @Json(omitEmpty = true) boolean recoverable)
+        @Json(omitEmpty = true) boolean recoverable,
+        @Json(omitEmpty = true) boolean readError)
         implements JsonObject {
     public static final String PATH = "/disk";
 

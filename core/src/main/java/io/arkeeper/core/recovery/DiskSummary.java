@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param damage the first damage, if there is any
  * @param ensemble the ensemble it belongs to, where it says so
  * @param recoverable whether it is damaged, but a member can go on from {@code restorable}
+ * @param readError whether it does not start and has a read error, behind which it may hold anything
  */
 public record DiskSummary(
         MemberId id,
@@ -34,7 +35,8 @@ public record DiskSummary(
         Optional<EnsembleConfig> config,
         Optional<String> damage,
         Optional<EnsembleId> ensemble,
-        boolean recoverable) {
+        boolean recoverable,
+        boolean readError) {
 
     /** The order in which ZooKeeper's election prefers members: epoch, then zxid, then id. A sound volume wins a tie. */
     static final Comparator<DiskSummary> BY_ELECTION = Comparator.comparingLong(DiskSummary::restorableEpoch)

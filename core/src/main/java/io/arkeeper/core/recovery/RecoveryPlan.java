@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  *   <li>Nothing is done while the volumes that may still hold data could be a quorum. A member that does not answer
  *       counts as one of them until the operator says that its volume is lost.
  *   <li>No volume is used while another one holds anything newer, nor one that has lost some of its own transactions,
- *       unless the operator accepts that. A member that does not answer may hold anything.
+ *       unless the operator accepts that. A member that does not answer, or cannot read its volume, may hold anything.
  *   <li>Volumes of different ensembles are never compared: the operator names the right one, and accepts that the data
  *       of the others is moved aside.
  *   <li>No volume is used that no member starts with, unless the operator names the transaction to skip for
@@ -313,11 +313,24 @@ public sealed interface RecoveryPlan {
                     .forEach(other -> losses.add("%s belongs to another ensemble, %s: its data is moved aside"
                             .formatted(other.pod(), other.ensemble().orElseThrow())));
             lossOfOthers(from).ifPresent(losses::add);
+            List<String> unreadable = sameEnsemble().stream()
+                    .filter(DiskSummary::readError)
+                    .map(DiskSummary::pod)
+                    .toList();
+            unreadable.stream()
+                    .filter(pod -> !pod.equals(from.pod()))
+                    .forEach(pod ->
+                            losses.add(pod + " cannot read its volume: transactions that only it holds are lost"));
             List<String> silent = knownPods().stream().filter(this::isSilent).toList();
             boolean hasChoice = candidates().anyMatch(other -> !other.equals(from) && other.starts());
-            String otherwise = losses.isEmpty()
-                    ? "Bring back " + String.join(", ", silent)
-                    : hasChoice || from.starts() ? "Choose the other volume with --from" : "Restore a backup";
+            String otherwise;
+            if (!unreadable.isEmpty()) {
+                otherwise = "Repair the storage of " + String.join(", ", unreadable);
+            } else if (losses.isEmpty()) {
+                otherwise = "Bring back " + String.join(", ", silent);
+            } else {
+                otherwise = hasChoice || from.starts() ? "Choose the other volume with --from" : "Restore a backup";
+            }
             silent.forEach(pod ->
                     losses.add(pod + " does not answer: transactions that only it holds are lost when it joins again"));
             if (!losses.isEmpty() && !choices.acceptLoss()) {

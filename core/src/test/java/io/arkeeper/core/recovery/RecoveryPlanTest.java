@@ -52,6 +52,7 @@ final class RecoveryPlanTest {
                 Optional.of(config(voters)),
                 starts && seen == restorable ? Optional.empty() : Optional.of("log.1 at byte 16: bad"),
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -102,6 +103,7 @@ final class RecoveryPlanTest {
                                     Optional.of(config),
                                     Optional.empty(),
                                     Optional.empty(),
+                                    false,
                                     false),
                             false));
             failures.put(pod, new ApplyFailure(Instant.EPOCH, List.of(7L, 8L), "NullPointerException"));
@@ -184,6 +186,7 @@ final class RecoveryPlanTest {
                 Optional.of(config(3)),
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -244,6 +247,7 @@ final class RecoveryPlanTest {
                 Optional.of(config),
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false);
         SortedMap<String, DiskReport> members = new TreeMap<>(
                 Map.of("x-observer-0", new Holds(left, false), "x-observer-1", EMPTY, "x-observer-2", EMPTY));
@@ -325,7 +329,23 @@ final class RecoveryPlanTest {
                 .startsWith("zk-2 itself has transactions behind damage");
     }
 
+    @Test
+    void aVolumeThatCannotBeReadMayHoldAnything() {
+        SortedMap<String, DiskReport> members = members(data(0, E1 + 9), torn(1, true), EMPTY);
+        String loss = "zk-1 cannot read its volume: transactions that only it holds are lost";
+
+        assertThat(plan(members, NO_CHOICES))
+                .isEqualTo(new Refuse(
+                        Why.CHOICE_MISSING,
+                        loss + ". Repair the storage of zk-1, or accept the loss with --accept-loss"));
+        assertThat(((Reform) plan(members, accepting("zk-0"))).losses()).containsExactly(loss);
+    }
+
     private static DiskReport torn(int ordinal) {
+        return torn(ordinal, false);
+    }
+
+    private static DiskReport torn(int ordinal, boolean readError) {
         return new Holds(
                 new DiskSummary(
                         MemberId.ofOrdinal(ordinal),
@@ -339,7 +359,8 @@ final class RecoveryPlanTest {
                         Optional.of(config(3)),
                         Optional.of("log.1 at byte 16: bad"),
                         Optional.empty(),
-                        true),
+                        true,
+                        readError),
                 false);
     }
 
@@ -391,6 +412,7 @@ final class RecoveryPlanTest {
                 Optional.of(config(5).atVersion(9 * E1 + 1)),
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false);
         DiskSummary promised = new DiskSummary(
                 MemberId.ofOrdinal(1),
@@ -404,6 +426,7 @@ final class RecoveryPlanTest {
                 Optional.of(config(5)),
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false);
 
         assertThat(plan(members(new Holds(chosen, false), new Holds(promised, false), EMPTY, EMPTY, EMPTY), NO_CHOICES))
@@ -450,6 +473,7 @@ final class RecoveryPlanTest {
                 disk.config(),
                 disk.damage(),
                 Optional.of(new EnsembleId(ensemble)),
+                false,
                 false);
     }
 
@@ -548,7 +572,8 @@ final class RecoveryPlanTest {
                 Optional.of(config(voters)),
                 Optional.of("log.1 at byte 16: bad"),
                 Optional.empty(),
-                true);
+                true,
+                false);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.arkeeper.core.disk.CopySpace;
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.core.recovery.CopyList.Copy;
 import io.arkeeper.member.storage.DurableFile;
+import io.arkeeper.member.storage.ReadableCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -133,14 +134,14 @@ public final class DatabaseCopies {
         delete(paths.root().resolve(BACKUP + UNFINISHED));
     }
 
-    /** Copies snapshots, logs, epochs and configuration. */
+    /** Copies what can be read of snapshots, logs, epochs and configuration. */
     void backUp(DiskOrder order) throws IOException {
         Path unfinished = paths.root().resolve(BACKUP + UNFINISHED);
         for (Map.Entry<String, Path> source : sources().entrySet()) {
             Path target = DurableFile.createFolders(within(unfinished, source.getKey()));
             for (Path file : VolumeFiles.list(source.getValue(), "")) {
                 if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                    copy(file, target.resolve(file.getFileName()));
+                    ReadableCopy.copy(file, target.resolve(file.getFileName()));
                 }
             }
             Directories.force(target);
@@ -195,11 +196,6 @@ public final class DatabaseCopies {
     private static void rename(Path folder, String name) throws IOException {
         Files.move(folder, folder.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
         Directories.force(folder.getParent());
-    }
-
-    private static void copy(Path file, Path target) throws IOException {
-        Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
-        Directories.force(target);
     }
 
     /** The oldest first. */

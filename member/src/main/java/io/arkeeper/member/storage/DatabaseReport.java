@@ -164,7 +164,10 @@ public final class DatabaseReport {
                         state.epochs().accepted(),
                         state.epochs().current(),
                         findings,
-                        state.isRecoverable()))
+                        state.isRecoverable(),
+                        !state.starts()
+                                && state.findings().stream()
+                                        .anyMatch(found -> found.kind() == Finding.Kind.READ_ERROR)))
                 .put(
                         "snapshots",
                         state.snapshots().stream().map(SnapshotFields::new).toList())

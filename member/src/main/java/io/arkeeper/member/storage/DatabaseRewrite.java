@@ -92,8 +92,10 @@ public final class DatabaseRewrite {
 
     private static void write(Path snapshot, DatabaseFiles files, Order order) throws IOException {
         DatabaseState state = files.read();
-        if (!state.starts()
-                && !(state.isRecoverable() && order.lastGood().equals(OptionalLong.of(state.restorable())))) {
+        // A read error may have passed since the order, so that less is lost than the user has accepted.
+        boolean isAccepted =
+                state.isRecoverable() && state.restorable() >= order.lastGood().orElse(Long.MAX_VALUE);
+        if (!state.starts() && !isAccepted) {
             throw new DamagedDatabase(state);
         }
         DatabaseState source = state.withoutLaterParts();

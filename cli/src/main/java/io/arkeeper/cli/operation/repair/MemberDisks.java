@@ -98,6 +98,7 @@ final class MemberDisks {
                 self.config(),
                 Optional.empty(),
                 self.ensemble().map(EnsembleId::new),
+                false,
                 false);
     }
 
@@ -122,7 +123,8 @@ final class MemberDisks {
                             MemberReport.config(fields),
                             disk.firstDamage(),
                             self.ensemble().map(EnsembleId::new),
-                            disk.recoverable()),
+                            disk.recoverable(),
+                            disk.readError()),
                     false);
         } catch (IOException | UnusableContent | InvalidSetting e) {
             return new Silent("its report about its disk cannot be read: " + e.getMessage());

@@ -4,6 +4,7 @@ import io.arkeeper.core.DataSize;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.core.disk.VolumeBudget;
+import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.storage.OldFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,7 +71,11 @@ public final class RoomForCopy {
 
     /** What the disposable copies take of this volume. */
     public long disposableBytes(DiskSpace space) {
-        return DatabaseCopies.bytesOn(Path.of(space.volume()), copies.disposable());
+        try {
+            return DatabaseCopies.bytesOn(Path.of(space.volume()), copies.disposable());
+        } catch (MemberFailure e) {
+            return 0; // a copy that cannot be listed cannot be deleted either, and must not stop the server
+        }
     }
 
     /** Deletes the oldest disposable copy, on all volumes. */

@@ -1,6 +1,7 @@
 package io.arkeeper.member.healing;
 
 import io.arkeeper.core.Verdict;
+import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.healing.RepairKind;
 import io.arkeeper.member.common.Loop;
@@ -44,6 +45,8 @@ public final class FileCheck implements AutoCloseable {
     // Only the loop's thread uses these.
     private long nextNanos;
     private long retryNanos;
+    private final LastingReadErrors readErrors = new LastingReadErrors();
+    private boolean isCounted; // the present damage has had a repair; further ones for it use no allowance
     private List<Finding> confirmed = List.of();
     private Optional<Path> stray = Optional.empty(); // it may hide other damage, so its removal makes a check due
 
@@ -92,7 +95,7 @@ public final class FileCheck implements AutoCloseable {
             check(live.get());
         } catch (IOException e) {
             LOG.atLevel(e instanceof NoSuchFileException ? Level.DEBUG : Level.WARN) // a purge has deleted it
-                    .log("the check or the repair of its files failed, and is repeated: {}", e.toString());
+                    .log("the check of its files failed, and is repeated: {}", e.toString());
             checkAgainSoon();
         }
     }
@@ -103,19 +106,16 @@ public final class FileCheck implements AutoCloseable {
     }
 
     private void check(LiveDatabase live) throws IOException {
-        List<Finding> first = read(live);
-        if (!first.isEmpty()) {
-            stop.pause(TURN_INTERVAL); // a purge, a new epoch or a write in progress can look like damage
-        }
-        boolean lackedFiles = !first.isEmpty() && !live.missingFiles().isEmpty();
-        List<Finding> second = first.isEmpty() || lackedFiles ? List.of() : read(live);
-        if (lackedFiles || (!second.isEmpty() && !live.missingFiles().isEmpty())) {
-            checkAgainSoon(); // MissingFileCheck repairs that first
+        Optional<List<Finding>> verdict = readTwice(live);
+        if (verdict.isEmpty()) {
+            checkAgainSoon();
             return;
         }
-        confirmed = second.stream()
-                .filter(found -> first.stream().anyMatch(found::repeats))
-                .toList();
+        confirmed = verdict.get();
+        isCounted &= !confirmed.isEmpty();
+        if (confirmed.stream().anyMatch(finding -> finding.kind() == Finding.Kind.READ_ERROR)) {
+            checkAgainSoon(); // it may still pass, also where no repair is allowed
+        }
         stray = confirmed.stream()
                 .filter(finding -> finding.kind() == Finding.Kind.STRAY_FILE)
                 .findFirst()
@@ -126,8 +126,9 @@ public final class FileCheck implements AutoCloseable {
         }
         healing.damaged(damage);
         if (damage.isPresent() && !stop.isGiven()) {
-            Verdict repaired = repair(live, damage.get());
+            Verdict repaired = tryRepair(live, damage.get());
             if (repaired.yes()) {
+                isCounted = false;
                 confirmed = List.of();
                 healing.damaged(Optional.empty());
             } else {
@@ -136,9 +137,32 @@ public final class FileCheck implements AutoCloseable {
         }
     }
 
-    private List<Finding> read(LiveDatabase live) throws IOException {
+    /** The damage that both readings find; empty if they give no verdict. */
+    private Optional<List<Finding>> readTwice(LiveDatabase live) throws IOException {
+        Optional<List<Finding>> first = read(live);
+        if (first.isEmpty() || first.get().isEmpty()) {
+            return first;
+        }
+        stop.pause(TURN_INTERVAL); // a purge, a new epoch or a write in progress can look like damage
+        return read(live).map(second -> second.stream()
+                .filter(found -> first.get().stream().anyMatch(found::repeats))
+                .toList());
+    }
+
+    /** Empty while a read error may pass, or files are missing, which {@link MissingFileCheck} repairs. */
+    private Optional<List<Finding>> read(LiveDatabase live) throws IOException {
         long flushed = live.flushed();
-        return files.readSlowly().damageUpTo(flushed);
+        boolean lackedFiles = !live.missingFiles().isEmpty();
+        DatabaseState state = files.readSlowly();
+        List<Finding> damage = state.damageUpTo(flushed);
+        Optional<List<Finding>> verdict = readErrors.judge(damage, state.findings(), System.nanoTime());
+        if (verdict.isEmpty()) {
+            LOG.warn(
+                    "a file cannot be read now; that is damage only if it stays for {}s: {}",
+                    LastingReadErrors.LIMIT.toSeconds(),
+                    inWords(damage.getFirst()));
+        }
+        return !damage.isEmpty() && (lackedFiles || !live.missingFiles().isEmpty()) ? Optional.empty() : verdict;
     }
 
     private String inWords(Finding finding) {
@@ -150,7 +174,16 @@ public final class FileCheck implements AutoCloseable {
             return Verdict.no("that file may be a user's; move it elsewhere");
         }
         Verdict allowed = healing.allowsAnother();
-        return allowed.yes() ? repair.isSafe(live) : allowed;
+        return isCounted || allowed.yes() ? repair.isSafe(live) : allowed;
+    }
+
+    private Verdict tryRepair(LiveDatabase live, String damage) {
+        try {
+            return repair(live, damage);
+        } catch (IOException e) {
+            checkAgainSoon();
+            return Verdict.no("its volume fails (%s)".formatted(e));
+        }
     }
 
     private Verdict repair(LiveDatabase live, String damage) throws IOException {
@@ -167,15 +200,21 @@ public final class FileCheck implements AutoCloseable {
         if (stop.isGiven() || !mayRepair(live).yes() || !live.replace(confirmed, rolledAt)) {
             return RepairFromMemory.CHANGED;
         }
-        healing.record(
-                RepairKind.DAMAGED_WHILE_RUNNING,
-                "it wrote a snapshot from its memory, because a file was damaged: " + damage);
-        List<Finding> left = read(live);
-        nextNanos =
-                left.isEmpty() ? nextNanos : System.nanoTime(); // the next turn confirms it, or finds that it was none
-        return left.isEmpty()
-                ? Verdict.yes("a start would succeed")
-                : Verdict.no("its files are still damaged: " + inWords(left.getFirst()));
+        boolean isFirst = !isCounted;
+        if (isFirst) {
+            isCounted = true;
+            healing.record(
+                    RepairKind.DAMAGED_WHILE_RUNNING,
+                    "it wrote a snapshot from its memory, because a file was damaged: " + damage);
+        }
+        Optional<List<Finding>> left = read(live);
+        if (left.filter(List::isEmpty).isPresent()) {
+            return Verdict.yes("a start would succeed");
+        }
+        checkAgainSoon();
+        nextNanos = isFirst ? System.nanoTime() : nextNanos; // the next turn confirms it, or finds that it was none
+        return Verdict.no(left.map(found -> "its files are still damaged: " + inWords(found.getFirst()))
+                .orElse("its files cannot be checked now"));
     }
 
     @Override

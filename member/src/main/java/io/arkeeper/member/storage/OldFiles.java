@@ -155,7 +155,13 @@ public final class OldFiles {
         if (!read.containsKey(version)) {
             Directories.force(file);
             Directories.force(files.snapshots());
-            read.put(version, SnapshotReader.read(snapshot));
+            SnapshotContent content = SnapshotReader.read(snapshot);
+            if (content.finding()
+                    .filter(found -> found.kind() == Finding.Kind.READ_ERROR)
+                    .isPresent()) {
+                return content; // it may pass
+            }
+            read.put(version, content);
         }
         return read.get(version);
     }

@@ -264,7 +264,7 @@ public final class WritableDatabase {
     public boolean drop(List<Finding> damage, long rolledAt) throws IOException {
         synchronized (snapshotLock) {
             Optional<SnapshotContent> newest =
-                    files.readForStart().snapshot().filter(found -> found.zxid() >= rolledAt);
+                    files.readForStart().snapshot().filter(found -> found.zxid() >= Math.max(rolledAt, newestSnapshot));
             if (newest.isEmpty()) {
                 return false;
             }

@@ -64,6 +64,7 @@ public final class VolumeKeeper {
     private final AtomicLong sinceSnapshot = new AtomicLong(); // bytes of log
     private volatile Optional<LongSupplier> storedBytes = Optional.empty(); // present once the database is loaded
 
+    private volatile Optional<Budgets> measured = Optional.empty();
     private volatile long savedByCompression;
     private volatile long maxSnapshot = Long.MAX_VALUE / 2;
     private volatile long maxUnapplied = Long.MAX_VALUE;
@@ -147,7 +148,7 @@ public final class VolumeKeeper {
     /** Whether a snapshot that ZooKeeper has not planned fits. A write that fails would end the member. */
     public boolean takesSnapshot() {
         check();
-        return measure().data().takes(nextSnapshot());
+        return measureOrLast().data().takes(nextSnapshot());
     }
 
     /** The newest transaction that the backup is known to have. */
@@ -175,7 +176,7 @@ public final class VolumeKeeper {
         boolean isFirst = step == 0;
         boolean isFull = inFile + bytes > step;
         if (isFull) {
-            Budgets now = measure();
+            Budgets now = measureOrLast();
             step = now.log().step();
             inFile = 0;
             claimed = false;
@@ -249,7 +250,7 @@ public final class VolumeKeeper {
                 old.deleteWhile(() -> measure().ofLog(VolumeBudget::isShort, nextSnapshot()), Long.MAX_VALUE)
                         .ifPresent(backup::lost);
             }
-        } catch (IOException | MemberFailure e) {
+        } catch (IOException | UncheckedIOException | MemberFailure e) {
             LOG.warn("cannot delete old snapshots and logs ({})", e.toString());
         }
         return setLimits();
@@ -271,7 +272,7 @@ public final class VolumeKeeper {
 
     /** Only while no other thread makes room: a file that is deleted during a measurement counts as another's. */
     private Budgets setLimits() {
-        Budgets now = measure();
+        Budgets now = measureOrLast();
         maxUnapplied = now.log().maxUnapplied();
         if (!now.data().space().isFull()) { // otherwise the member stops, and the others have their own room
             maxSnapshot = Math.max(now.data().maxSnapshot(), now.data().space().reserve() / SMALL_TREE_DIVISOR);
@@ -296,6 +297,17 @@ public final class VolumeKeeper {
 
     private VolumeBudget budget(DiskSpace space, long databaseBytes) {
         return new VolumeBudget(space, databaseBytes + copies.bytesOn().applyAsLong(space));
+    }
+
+    /** A volume that cannot be measured is not full, and must not end the thread that writes the log. */
+    private Budgets measureOrLast() {
+        try {
+            Budgets now = measure();
+            measured = Optional.of(now);
+            return now;
+        } catch (UncheckedIOException | MemberFailure e) {
+            return measured.orElseThrow(() -> e);
+        }
     }
 
     private Budgets measure() {

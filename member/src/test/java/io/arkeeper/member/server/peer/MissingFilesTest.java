@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.io.Directories;
-import io.arkeeper.member.server.store.CheckedTxnSnapLog;
+import io.arkeeper.member.server.store.GuardedTxnSnapLog;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.testing.NoForeignEnsembles;
 import io.arkeeper.member.testing.TestPeers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.Request;
@@ -32,13 +33,13 @@ final class MissingFilesTest {
     private Path data;
 
     private DatabaseFiles files;
-    private CheckedTxnSnapLog log;
+    private GuardedTxnSnapLog log;
     private MemberDatabase database;
 
     @BeforeEach
     void open() throws Exception {
         files = DatabaseFiles.in(data, data);
-        log = new CheckedTxnSnapLog(data.toFile(), data.toFile());
+        log = new GuardedTxnSnapLog(data.toFile(), data.toFile(), _ -> {}, Optional.empty());
         database = new MemberDatabase(log, new GuardedPeer(TestPeers.options(new NoForeignEnsembles())).parts());
         database.loadDataBase();
         Files.writeString(files.snapshots().resolve("acceptedEpoch"), "0");
@@ -83,6 +84,18 @@ final class MissingFilesTest {
 
         assertThat(database.getNode("/").getChildren()).contains("1", "2", "3", "4", "5");
         assertThat(database.needsCopy()).isTrue();
+    }
+
+    @Test
+    void aFullCopyThatBreaksOffLeavesTheFormerTree() throws IOException {
+        write(1, 5, true);
+        delete("log.");
+
+        new SnapshotFromMemory(database, log, () -> {}).beforeFullCopy();
+        database.clear();
+
+        assertThat(database.loadDataBase()).isEqualTo(5);
+        assertThat(database.getNode("/").getChildren()).contains("1", "2", "3", "4", "5");
     }
 
     @Test

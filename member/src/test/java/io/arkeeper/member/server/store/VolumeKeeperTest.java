@@ -3,6 +3,7 @@ package io.arkeeper.member.server.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.member.disk.DiskFailures;
 import io.arkeeper.member.storage.DatabaseFiles;
 import java.io.File;
 import java.io.IOException;
@@ -55,6 +56,30 @@ final class VolumeKeeperTest {
         keeper.check();
 
         assertThat(keeper.maxStoredBytes()).isEqualTo(43 * MIB);
+    }
+
+    @Test
+    void aVolumeThatCannotBeMeasuredStopsNoWrite() throws IOException {
+        AtomicBoolean fails = new AtomicBoolean();
+        VolumeKeeper keeper = new VolumeKeeper(
+                new DatabaseFiles(root, root),
+                () -> {
+                    if (fails.get()) {
+                        throw DiskFailures.of(root, new IOException("Input/output error"));
+                    }
+                    return List.of(new DiskSpace("", 5000 * MIB, 10_000 * MIB));
+                },
+                () -> LogReaders.NONE,
+                new Random(1));
+        keeper.loaded(() -> 0);
+        long limit = keeper.maxStoredBytes();
+        File snapshot = root.resolve("snapshot.1").toFile();
+
+        fails.set(true);
+
+        assertThat(keeper.beforeAppend(100, () -> snapshot)).isFalse();
+        assertThat(keeper.save(false, () -> snapshot)).isEqualTo(snapshot);
+        assertThat(keeper.maxStoredBytes()).isEqualTo(limit);
     }
 
     @Test

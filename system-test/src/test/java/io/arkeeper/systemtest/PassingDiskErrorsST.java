@@ -59,7 +59,7 @@ final class PassingDiskErrorsST {
             return report.repairs().isEmpty() && report.damage().isEmpty();
         });
 
-        assertThat(ensemble.log(pod)).contains("cannot be read now");
+        assertThat(ensemble.log(pod)).contains("reads it again");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.arkeeper.member.server.LiveDatabase;
 import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.status.StopRequest;
 import io.arkeeper.member.storage.DatabaseFiles;
+import io.arkeeper.member.storage.LastingReadErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -96,6 +97,7 @@ public final class FileCheck implements AutoCloseable {
         } catch (IOException e) {
             LOG.atLevel(e instanceof NoSuchFileException ? Level.DEBUG : Level.WARN) // a purge has deleted it
                     .log("the check of its files failed, and is repeated: {}", e.toString());
+            readErrors.forget();
             checkAgainSoon();
         }
     }
@@ -155,14 +157,11 @@ public final class FileCheck implements AutoCloseable {
         boolean lackedFiles = !live.missingFiles().isEmpty();
         DatabaseState state = files.readSlowly();
         List<Finding> damage = state.damageUpTo(flushed);
-        Optional<List<Finding>> verdict = readErrors.judge(damage, state.findings(), System.nanoTime());
-        if (verdict.isEmpty()) {
-            LOG.warn(
-                    "a file cannot be read now; that is damage only if it stays for {}s: {}",
-                    LastingReadErrors.LIMIT.toSeconds(),
-                    inWords(damage.getFirst()));
-        }
-        return !damage.isEmpty() && (lackedFiles || !live.missingFiles().isEmpty()) ? Optional.empty() : verdict;
+        // A file that cannot be read makes others seem to have gaps, so a new error voids the whole reading.
+        boolean isVerdict = readErrors.haveLasted(state.readErrors(), System.nanoTime())
+                && !lackedFiles
+                && live.missingFiles().isEmpty();
+        return Optional.of(damage).filter(_ -> damage.isEmpty() || isVerdict);
     }
 
     private String inWords(Finding finding) {

@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -24,17 +22,12 @@ public final class RepeatedReading {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepeatedReading.class);
 
-    /** Longer than the 90 s of an NFS server's grace period. Tests set the property. */
-    private static final Duration ERROR_TIMEOUT = Duration.ofSeconds(Long.getLong("arkeeper.readErrorSeconds", 120));
-
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-    private record Place(String file, long offset) {}
 
     private final DatabaseFiles files;
     private final FileBytes.Opener opener;
     private final LongSupplier nanos;
-    private Map<Place, Long> failsSince = Map.of();
+    private final LastingReadErrors lasting = new LastingReadErrors();
 
     public RepeatedReading(DatabaseFiles files) {
         this(files, FileBytes::open, System::nanoTime);
@@ -78,7 +71,7 @@ public final class RepeatedReading {
             }
             return Optional.empty();
         } catch (IOException e) {
-            failsSince = Map.of();
+            lasting.forget();
             throw e;
         }
     }
@@ -87,19 +80,7 @@ public final class RepeatedReading {
         if (!errors.isEmpty()) {
             requireLogVolume();
         }
-        long now = nanos.getAsLong();
-        Map<Place, Long> failing = new HashMap<>();
-        for (Finding error : errors) {
-            Place place = new Place(error.file(), error.offset());
-            if (failing.put(place, failsSince.getOrDefault(place, now)) == null && !failsSince.containsKey(place)) {
-                LOG.warn(
-                        "{}; reads it again, and takes it for damage if that stays so for {}s",
-                        error,
-                        ERROR_TIMEOUT.toSeconds());
-            }
-        }
-        failsSince = failing;
-        return failing.values().stream().allMatch(since -> now - since >= ERROR_TIMEOUT.toNanos());
+        return lasting.haveLasted(errors, nanos.getAsLong());
     }
 
     /** For the volume of the snapshots, the epochs have shown that it works. */

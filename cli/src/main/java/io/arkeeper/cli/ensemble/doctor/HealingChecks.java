@@ -3,6 +3,7 @@ package io.arkeeper.cli.ensemble.doctor;
 import io.arkeeper.cli.ensemble.EnsembleHealth;
 import io.arkeeper.cli.text.Plural;
 import io.arkeeper.core.disk.DiskContent;
+import io.arkeeper.core.healing.RepairHistory.Repair;
 import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.core.report.MemberReport;
 import java.util.Comparator;
@@ -138,12 +139,12 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
     }
 
     private Optional<Finding> suspect(String pod, MemberReport member, HealingReport report) {
+        int counted = report.repairs().stream().filter(Repair::counts).toList().size();
         return Optional.of(
                         FindingCode.DISK_SUSPECT.foundAt(
                                 pod,
                                 "%s: its disk is suspect, because it needed %s within a week. It makes no further repair for now."
-                                        .formatted(
-                                                pod, Plural.of(report.repairs().size(), "repair")),
+                                        .formatted(pod, Plural.of(counted, "repair")),
                                 "check the disk and the memory of its node; "
                                         + (othersHaveAllData(member)
                                                 ? "for a new volume, delete its volume claims and then its pod while the others serve"

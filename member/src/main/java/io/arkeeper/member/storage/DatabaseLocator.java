@@ -1,7 +1,9 @@
 package io.arkeeper.member.storage;
 
+import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Epochs;
 import io.arkeeper.core.database.FileKind;
+import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.database.Zxid;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,14 +131,24 @@ public final class DatabaseLocator {
     private static void requireNewest(DatabaseFiles chosen, List<Path> volumes) throws IOException {
         List<Path> others = new ArrayList<>(FolderSearch.below(volumes, FolderSearch.DEPTH));
         others.removeAll(List.of(chosen.snapshots(), chosen.logs()));
-        long last = others.isEmpty() ? 0 : chosen.readForStart().seen();
+        long last = others.isEmpty() ? 0 : seen(chosen);
         for (Path other : others) {
-            long newest = new DatabaseFiles(other, other).readForStart().seen();
+            long newest = seen(new DatabaseFiles(other, other));
             if (newest > last) {
                 throw new AmbiguousFolders("%s holds transactions up to %s, and %s only up to %s"
                         .formatted(other, Zxid.text(newest), chosen.logs(), Zxid.text(last)));
             }
         }
+    }
+
+    /** A read error hides how far a folder reaches. */
+    private static long seen(DatabaseFiles files) throws IOException {
+        DatabaseState state = files.readForStart();
+        if (!state.readErrors().isEmpty()) {
+            Finding error = state.readErrors().getFirst();
+            throw new IOException("%s: %s".formatted(files.fileOf(error), error.what()));
+        }
+        return state.seen();
     }
 
     private static Path literal(Path directory) {

@@ -74,7 +74,9 @@ public final class DatabaseRewrite {
             return;
         }
         long epoch = order.get().epoch();
-        DatabaseState state = files.readForStart();
+        DatabaseState found = files.readForStart();
+        // The order accepts an obstacle, but not an older snapshot in place of one that may be readable in a moment.
+        DatabaseState state = found.starts() && !found.readErrors().isEmpty() ? files.awaitVerdict() : found;
         Path snapshot = state.snapshot()
                 .filter(written -> written.zxid() == Zxid.endOf(epoch))
                 .map(written -> files.snapshots().resolve(written.file()))

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,8 +61,8 @@ public final class DatabaseCopies {
         targets.put(paths.conf(), within(unfinished, "conf"));
         paths.txnLog()
                 .ifPresent(volume -> targets.put(paths.logs(), within(volume.resolve(SET_ASIDE + UNFINISHED), "log")));
-        targets.keySet().removeIf(directory -> !Files.isDirectory(directory));
-        if (targets.values().stream().anyMatch(Files::exists)) {
+        targets.keySet().removeIf(directory -> !VolumeFiles.exists(directory));
+        if (targets.values().stream().anyMatch(VolumeFiles::exists)) {
             finish(SET_ASIDE); // of an order that was outdated before it was complete
         }
         for (Map.Entry<Path, Path> move : targets.entrySet()) {
@@ -140,7 +141,8 @@ public final class DatabaseCopies {
         for (Map.Entry<String, Path> source : sources().entrySet()) {
             Path target = DurableFile.createFolders(within(unfinished, source.getKey()));
             for (Path file : VolumeFiles.list(source.getValue(), "")) {
-                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                if (Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                        .isRegularFile()) {
                     ReadableCopy.copy(file, target.resolve(file.getFileName()));
                 }
             }

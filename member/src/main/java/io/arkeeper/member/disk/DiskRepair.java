@@ -75,12 +75,16 @@ public final class DiskRepair {
     /**
      * Copies the database, then makes {@code config} the newest one on this volume, in an epoch above all others.
      *
-     * <p>The copy is complete before anything else is written.
+     * <p>The copy is complete before anything else is written. The configuration comes next, because it shows that the order has
+     * begun. Until then the order can be dropped, so the database must still be the old one.
      */
     public void reform(MemberIdentity self, DiskOrder.Reform order, EnsembleConfig config) {
         backUp(order);
         DiskFailures.writing(paths.root(), () -> {
             DurableFile.createFolders(paths.conf());
+            configs.dropProposed();
+            entry.takeVote();
+            configs.write(config);
             long accepted = Math.max(survey.acceptedEpoch(), order.epoch());
             if (order.skipped().isEmpty() && order.lastGood().isEmpty()) {
                 EpochFiles.acceptWithIndex(paths.snapshots(), accepted);
@@ -88,9 +92,6 @@ public final class DiskRepair {
                 DatabaseRewrite.order(
                         paths.snapshots(), new DatabaseRewrite.Order(accepted, order.skipped(), order.lastGood()));
             }
-            configs.dropProposed();
-            entry.takeVote();
-            configs.write(config);
             notes.write(self, Phase.MEMBER, notes.ensemble());
             orders.forget();
         });

@@ -103,7 +103,7 @@ public final class RestoreFiles {
 
     /** Whether the accepted snapshot is the database already. */
     public boolean isInstalled() {
-        return !Files.exists(accepted);
+        return !VolumeFiles.exists(accepted);
     }
 
     /** Makes the accepted snapshot the database of a volume whose data were moved aside. */

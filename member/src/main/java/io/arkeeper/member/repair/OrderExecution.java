@@ -48,7 +48,7 @@ public final class OrderExecution {
     }
 
     public void carryOut(DiskOrder order, DiskFinding found) {
-        if (order.at().plus(ORDER_LIFETIME).isBefore(Instant.now())) {
+        if (!hasBegun(order, found) && order.at().plus(ORDER_LIFETIME).isBefore(Instant.now())) {
             LOG.warn("ignores the order given at {}, which may be outdated; run the command again", order.at());
             disk.orders().forget();
             return;
@@ -66,10 +66,19 @@ public final class OrderExecution {
         LOG.info("moved its data aside; the leader will send a full copy");
     }
 
-    private void reform(DiskOrder.Reform order, DiskFinding found) {
-        EnsembleConfig alone = EnsembleConfig.of(
+    /** A resync needs no such care: it moves the snapshots first, and a volume without them has no vote. */
+    private boolean hasBegun(DiskOrder order, DiskFinding found) {
+        return order instanceof DiskOrder.Reform reform && found.config().equals(Optional.of(alone(reform)));
+    }
+
+    private EnsembleConfig alone(DiskOrder.Reform order) {
+        return EnsembleConfig.of(
                 Zxid.endOf(order.epoch()), List.of(topology.get().seat(self.id(), Role.VOTER)));
-        boolean begun = found.config().equals(Optional.of(alone));
+    }
+
+    private void reform(DiskOrder.Reform order, DiskFinding found) {
+        EnsembleConfig alone = alone(order);
+        boolean begun = hasBegun(order, found);
         if (!begun && anotherServes(found)) {
             LOG.warn("does not form the ensemble again, because another member serves now");
             disk.orders().forget();

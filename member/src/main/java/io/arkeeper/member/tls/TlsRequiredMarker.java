@@ -6,6 +6,9 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.io.Directories;
+import io.arkeeper.member.common.MemberFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +29,17 @@ public final class TlsRequiredMarker {
         this.file = volume.resolve("tls-required");
     }
 
+    /** An error of the volume must not let plaintext in again. */
     public boolean isSet() {
-        return Files.exists(file);
+        try {
+            return Directories.exists(file);
+        } catch (IOException e) {
+            throw new MemberFailure(
+                    MemberExit.DISK_NOT_WRITABLE,
+                    "%s cannot be read (%s), so it is unknown whether TLS is required; repair the volume"
+                            .formatted(file, e.getMessage()),
+                    e);
+        }
     }
 
     public void set() throws IOException {

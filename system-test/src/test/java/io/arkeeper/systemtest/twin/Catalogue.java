@@ -17,9 +17,6 @@ final class Catalogue {
     /** Mostly short, so that an hour sees many cases. 12 s exceed {@code syncLimit}, and 40 s fail a liveness probe. */
     private static final List<Integer> SECONDS = List.of(3, 3, 3, 3, 12, 12, 12, 12, 12, 40);
 
-    /** Members notice deleted files within a minute. */
-    private static final int UNTIL_NOTICED_SECONDS = 75;
-
     private static final List<With> SETUPS = List.of(
             With.DEFAULTS, With.DEFAULTS, With.DEFAULTS, With.NO_FORCE_SYNC, With.LOG_VOLUME, With.SINGLE_SERVER);
 
@@ -44,8 +41,8 @@ final class Catalogue {
                 .toList();
         boolean inTurn = causes.size() > 1 && random.nextInt(4) == 0;
         boolean waitsUntilNoticed = inTurn && whats.getFirst().deletesFiles() && random.nextBoolean();
-        int seconds = waitsUntilNoticed ? UNTIL_NOTICED_SECONDS : any(SECONDS, random);
-        return new Disturbance(causes, inTurn, when, with, Duration.ofSeconds(seconds));
+        Duration duration = waitsUntilNoticed ? Disturbance.UNTIL_NOTICED : Duration.ofSeconds(any(SECONDS, random));
+        return new Disturbance(causes, inTurn, when, with, duration);
     }
 
     private static <T> T any(List<T> candidates, RandomGenerator random) {

@@ -69,6 +69,12 @@ final class ComparisonTest {
     }
 
     @Test
+    void membersThatHadAMinuteToWriteASnapshot_areNotExcused() {
+        assertThat(isFinding("deleted-logs:all,kill:all/term/defaults/75s", down(ALL, ALL), serving(90, ALL))).isTrue();
+        assertThat(isFinding("deleted-logs:all,kill:all/term/defaults/12s", down(ALL, ALL), serving(90, ALL))).isFalse();
+    }
+
+    @Test
     void aMinorityThatCouldHeal_isNotExcused() {
         assertThat(isFinding(DELETE_AND_KILL, down(Set.of(LEADER), Set.of(LEADER)), serving(0, ALL)))
                 .isTrue();

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  */
 record Disturbance(List<Cause> causes, boolean inTurn, When when, With with, Duration duration) {
 
+    /** Running members notice deleted files within a minute, and then write a snapshot. */
+    static final Duration UNTIL_NOTICED = Duration.ofSeconds(75);
+
     private static final Pattern NAME = Pattern.compile(
             "(?<causes>[a-z-]+:[a-z-]+([+,][a-z-]+:[a-z-]+)?)/(?<when>[a-z-]+)/(?<with>[a-z-]+)/(?<seconds>[0-9]{1,5})s");
 
@@ -163,6 +166,15 @@ record Disturbance(List<Cause> causes, boolean inTurn, When when, With with, Dur
     /** The causes that begin together, in their order. */
     List<List<Cause>> stages() {
         return inTurn ? causes.stream().map(List::of).toList() : List.of(causes);
+    }
+
+    /** The deletions that members have no time to make up for. A server that loads its files has no tree yet. */
+    List<Cause> unnoticedDeletions() {
+        boolean isFirstNoticed = inTurn && when != When.START && duration.compareTo(UNTIL_NOTICED) >= 0;
+        return causes.stream()
+                .skip(isFirstNoticed ? 1 : 0)
+                .filter(cause -> cause.what().deletesFiles())
+                .toList();
     }
 
     static List<Role> rolesOf(List<Cause> some) {

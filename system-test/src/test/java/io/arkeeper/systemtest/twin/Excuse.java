@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.twin;
 
-import java.util.List;
-
 /**
  * The list of reasons for which fewer members than plain servers may serve. The only acceptable reason is that their files
  * prove a loss, or cannot be told from one. No reason excuses a lost write.
@@ -16,10 +14,7 @@ enum Excuse {
         @Override
         boolean applies(Comparison comparison) {
             Disturbance disturbance = comparison.disturbance();
-            List<Role> deleted = Disturbance.rolesOf(disturbance.causes().stream()
-                    .filter(cause -> cause.what().deletesFiles())
-                    .toList());
-            long proven = deleted.stream()
+            long proven = Disturbance.rolesOf(disturbance.unnoticedDeletions()).stream()
                     .filter(comparison.members().damaged()::contains)
                     .filter(comparison.plain().reloaded()::contains)
                     .count();

@@ -147,7 +147,7 @@ final class Side implements AutoCloseable, PowerSupply.Supervisor {
             List<Node> ordered =
                     Stream.concat(Stream.of(first), nodes().stream()).distinct().toList();
             for (int i = 0; i < ordered.size(); i++) {
-                roles.put(Role.values()[i], ordered.get(i));
+                roles.put(disturbance.with().roles().get(i), ordered.get(i));
             }
             roles.forEach((role, node) -> node.server().note("takes this server for the " + role));
         });

@@ -26,8 +26,7 @@ record TwinReport(Duration took, List<Result> results) {
                                 .filter(each ->
                                         !each.isFinding() && each.excuse().isPresent())
                                 .count())
-                + row("acknowledged writes", Outcome::acknowledgedWrites)
-                + row("of them lost, also with `forceSync=no`", Outcome::lostWrites)
+                + row("acknowledged writes that were lost, also with `forceSync=no`", Outcome::lostWrites)
                 + row("servers that did not serve again", outcome -> outcome.down()
                         .size())
                 + row("expired sessions", Outcome::expiredSessions)

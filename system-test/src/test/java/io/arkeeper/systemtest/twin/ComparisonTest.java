@@ -70,8 +70,10 @@ final class ComparisonTest {
 
     @Test
     void membersThatHadAMinuteToWriteASnapshot_areNotExcused() {
-        assertThat(isFinding("deleted-logs:all,kill:all/term/defaults/75s", down(ALL, ALL), serving(90, ALL))).isTrue();
-        assertThat(isFinding("deleted-logs:all,kill:all/term/defaults/12s", down(ALL, ALL), serving(90, ALL))).isFalse();
+        assertThat(isFinding("deleted-logs:all,kill:all/term/defaults/75s", down(ALL, ALL), serving(90, ALL)))
+                .isTrue();
+        assertThat(isFinding("deleted-logs:all,kill:all/term/defaults/12s", down(ALL, ALL), serving(90, ALL)))
+                .isFalse();
     }
 
     @Test

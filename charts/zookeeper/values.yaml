@@ -336,7 +336,8 @@ failover:
 
 healing:
   # -- Whether a member repairs itself: it takes a full copy if its files are damaged or its data differ from a majority's, and
-  # replaces a file that is damaged while it runs. Off: it still checks and reports, and waits for `arkeeper member resync`.
+  # replaces a file that is damaged while it runs. Off: it still checks, reports and replaces deleted files, and otherwise waits for
+  # `arkeeper member resync`.
   enabled: true
   # -- Seconds between two readings of the files that a member's next start would need. It reads 2 MiB a second.
   # Accepts: 1 or more

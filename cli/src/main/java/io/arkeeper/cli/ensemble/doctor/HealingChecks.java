@@ -158,7 +158,11 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
                 .map(last -> FindingCode.MEMBER_REPAIRED.foundAt(
                         pod,
                         "%s repaired itself at %s: %s.".formatted(pod, last.at(), last.reason()),
-                        "check the disk and the memory of the node on which it ran then. The ensemble has all data, so restore nothing; `arkeeper member copies %s` lists any files that it has moved aside. This finding ends a week after the repair"
-                                .formatted(release)));
+                        "%s. The ensemble has all data, so restore nothing; `arkeeper member copies %s` lists any files that it has moved aside. This finding ends a week after the repair"
+                                .formatted(
+                                        last.counts()
+                                                ? "check the disk and the memory of the node on which it ran then"
+                                                : "stop what deletes its files, because members remove old logs themselves",
+                                        release)));
     }
 }

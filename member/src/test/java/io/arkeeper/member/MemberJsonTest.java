@@ -20,6 +20,8 @@ import io.arkeeper.core.database.LogContent;
 import io.arkeeper.core.database.LogPart;
 import io.arkeeper.core.database.SnapshotContent;
 import io.arkeeper.core.database.ZxidRun;
+import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.recovery.RepairRoom;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.Coverage;
 import io.arkeeper.core.report.SwitchOrder;
@@ -71,6 +73,36 @@ final class MemberJsonTest {
                 List.of()));
 
         assertWritten("member-disk", new DatabaseReport(full).fields(), new DatabaseReport(sparse).fields());
+    }
+
+    @Test
+    void databaseWithAReadError() {
+        Instant lastAt = Instant.parse("2026-11-23T09:00:00Z");
+        List<LogPart> parts =
+                List.of(new ZxidRun(16, 4, 6, 3, lastAt), Finding.readError("log.4", 99, "Input/output error"));
+        Epochs epochs = new Epochs(OptionalLong.of(14), OptionalLong.of(13), List.of());
+        List<LogContent> logs = List.of(new LogContent("log.4", 4, parts));
+        List<SnapshotContent> snapshots =
+                List.of(new SnapshotContent("snapshot.3", 3, OptionalLong.empty(), 11, 12, empty()));
+
+        assertWritten(
+                "member-disk-read-error",
+                new DatabaseReport(
+                                DatabaseState.of(new DatabaseContent(snapshots, logs, epochs, empty(), 0, List.of())))
+                        .fields(),
+                new DatabaseReport(
+                                DatabaseState.of(new DatabaseContent(List.of(), logs, epochs, empty(), 0, List.of())))
+                        .fields());
+    }
+
+    @Test
+    void room() {
+        assertWrittenAndRead(
+                "member-room",
+                RepairRoom::toMap,
+                json -> Tree.strict(json).as(RepairRoom.class),
+                new RepairRoom(1, 2, OptionalLong.of(3), Optional.of("it is read-only"), Optional.of("it is full")),
+                new RepairRoom(0, 0, OptionalLong.empty(), empty(), empty()));
     }
 
     @Test

@@ -135,6 +135,19 @@ final class DoctorTest {
                 .pod(0, pod -> Snapshots.waiting(Snapshots.ended(pod, exitCode, "Error", 3), "CrashLoopBackOff", ""));
     }
 
+    @Test
+    void deletedFilesAreNoReasonToCheckTheDisk() {
+        assertThat(adviceAfterRepair("files-missing")).startsWith("stop what deletes its files");
+        assertThat(adviceAfterRepair("damaged-while-running")).startsWith("check the disk");
+    }
+
+    private String adviceAfterRepair(String kind) {
+        Map<String, String> repair = Map.of("at", "2026-01-01T00:00:00Z", "kind", kind, "reason", "log.1");
+        MemberReport member = Views.with(
+                Views.follows(1, 3), "healing", Map.of("enabled", true, "suspect", false, "repairs", List.of(repair)));
+        return adviceOn(FindingCode.MEMBER_REPAIRED, Snapshots.of(3).member(0, member));
+    }
+
     private static MemberReport suspect(MemberReport member) {
         return Views.with(member, "healing", Map.of("enabled", true, "suspect", true, "damage", "log.1 at byte 16"));
     }

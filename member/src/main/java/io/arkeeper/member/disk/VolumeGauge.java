@@ -40,7 +40,7 @@ public final class VolumeGauge {
     }
 
     private final Supplier<Reading> source;
-    private final Executor thread = Executors.newCachedThreadPool(
+    private final Executor thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("volume-gauge").factory());
     private Optional<Measurement> newest = Optional.empty(); // guarded by this object's lock
     private volatile Optional<Reading> last = Optional.empty();

@@ -5,9 +5,9 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,14 +17,19 @@ import java.util.concurrent.TimeUnit;
 final class BlockingRoute {
 
     private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(20); // below the time limit of a response
-    private static final ExecutorService THREADS = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("http-", 1).factory());
+    private static final int THREADS = 2; // so that a flood leaves the CPUs to the server
 
-    private final Semaphore places;
+    private final Semaphore places = new Semaphore(THREADS, true);
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("http").factory());
 
-    /** @param atOnce how many threads the route may use */
-    BlockingRoute(int atOnce) {
-        places = new Semaphore(atOnce, true);
+    BlockingRoute() {
+        threads.allowCoreThreadTimeOut(true);
     }
 
     HttpAnswer answer(Callable<HttpAnswer> handler) throws IOException {
@@ -34,7 +39,7 @@ final class BlockingRoute {
                         503, "earlier requests for this path have not ended; check the member's storage");
             }
             try {
-                return THREADS.submit(handler).get();
+                return threads.submit(handler).get();
             } finally {
                 places.release();
             }

@@ -92,8 +92,6 @@ import java.util.stream.Stream;
  */
 public final class MemberHttp implements AutoCloseable {
 
-    private static final int CONTROL_THREADS = 64; // its requests wait for writes, and for each other
-
     private final Routes open;
     private final Optional<Routes> secure;
     private final Routes control;
@@ -155,7 +153,6 @@ public final class MemberHttp implements AutoCloseable {
                         Optional.empty(),
                         refusals("controlPort"),
                         unread("controlPort"))
-                .threadsForEachRoute(CONTROL_THREADS)
                 .on("GET", "/threads", body -> HttpAnswer.text(200, threads()))
                 .on(
                         "GET",

@@ -80,7 +80,6 @@ final class Routes implements HttpHandler, AutoCloseable {
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private HttpServer server;
     private Optional<Guard> guard = Optional.empty();
-    private int threadsForEachRoute = 2; // so that a flood leaves the CPUs to the server
 
     /**
      * How a port is encrypted.
@@ -104,18 +103,12 @@ final class Routes implements HttpHandler, AutoCloseable {
         this.tls = tls;
     }
 
-    /** Applies to the routes that are added after it. */
-    Routes threadsForEachRoute(int threads) {
-        threadsForEachRoute = threads;
-        return this;
-    }
-
     Routes on(String method, String path, Handler handler) {
         return onQuery(method, path, (query, body) -> handler.answer(body));
     }
 
     Routes onQuery(String method, String path, QueryHandler handler) {
-        BlockingRoute route = new BlockingRoute(threadsForEachRoute);
+        BlockingRoute route = new BlockingRoute();
         return onProbe(method, path, (query, body) -> {
             ScopedValue.Carrier request = ScopedValue.where(READING, READING.get());
             return route.answer(() -> request.call(() -> handler.answer(query, body)));

@@ -101,8 +101,15 @@ final class MemberJsonTest {
                 "member-room",
                 RepairRoom::toMap,
                 json -> Tree.strict(json).as(RepairRoom.class),
-                new RepairRoom(1, 2, OptionalLong.of(3), Optional.of("it is read-only"), Optional.of("it is full")),
-                new RepairRoom(0, 0, OptionalLong.empty(), empty(), empty()));
+                new RepairRoom(
+                        4,
+                        1,
+                        2,
+                        OptionalLong.of(3),
+                        Optional.of("it is read-only"),
+                        Optional.of("it is full"),
+                        Optional.of("it is tight")),
+                new RepairRoom(0, 0, 0, OptionalLong.empty(), empty(), empty(), empty()));
     }
 
     @Test

@@ -16,14 +16,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The room for a repair that a user orders. What {@link #foresee} counts as free, the repair frees: disposable copies, and old
- * files that no start needs. Those stay in the copy if they take less than a tenth of the free space.
+ * The room for a repair that a user orders. What it counts as free, the repair frees: disposable copies, and old files that no
+ * start needs. Those may be the only way back to an earlier state, so they stay in the copy unless room is short.
  */
 public final class RoomForRepair {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RoomForRepair.class);
     private static final int NEGLIGIBLE_DIVISOR = 10;
 
     private final DiskPaths paths;
@@ -36,29 +40,34 @@ public final class RoomForRepair {
         this.copies = new DatabaseCopies(paths);
     }
 
-    /** It changes nothing, and may read the whole database. */
+    /** For a member that moves its data aside. It goes by the names and sizes of the files, because a response has 30 s. */
     public RepairRoom foresee() throws IOException {
-        return foresee(base());
+        Optional<Named> base = newestSnapshot();
+        return foresee(base, oldFilesIfTight(base), false);
     }
 
-    /** The same, for a database that has just been read. */
-    public RepairRoom foresee(DatabaseState state) throws IOException {
-        return foresee(base(state));
+    /** For the member from whose volume the ensemble is formed again. */
+    public RepairRoom foreseeRecovery(DatabaseState state) throws IOException {
+        Optional<Named> base = base(state);
+        return foresee(base, oldFiles(base), true);
     }
 
-    private RepairRoom foresee(Optional<Named> base) throws IOException {
-        List<Path> old = oldFiles(base);
+    private RepairRoom foresee(Optional<Named> base, List<Path> old, boolean isChosen) throws IOException {
         List<Path> freed =
                 Stream.of(old, copies.disposable()).flatMap(List::stream).toList();
         List<DiskSpace> spaces = copies.volumes().stream()
                 .map(volume -> VolumeSpace.without(volume, freed))
                 .toList();
         DiskSpace data = spaces.getFirst();
+        long snapshot = DatabaseFiles.bytes(base.stream().toList());
         long tree = treeBytes(base);
-        long needed = Math.max(copies.size() - DatabaseCopies.bytes(old), 2 * data.reserve()) + tree;
+        long copy = copies.size() - DatabaseCopies.bytes(old);
+        long least = Math.max(copy, 2 * data.reserve()) + snapshot;
+        long most = copy + 2 * data.reserve() + tree;
         long free = data.freeBytes() + copies.unfinishedBackupBytes();
         boolean tellsSize = data.totalBytes() > 0;
         return new RepairRoom(
+                snapshot,
                 tree,
                 new RestoreFiles(paths).preparedBytes(),
                 tellsSize ? OptionalLong.of(data.freeBytes() - 2 * data.reserve()) : OptionalLong.empty(),
@@ -69,8 +78,12 @@ public final class RoomForRepair {
                         .findFirst()),
                 Optional.of(
                                 "the copy of its database and a new snapshot take %s, and %s has room for %s; enlarge the volume, or free space on it"
-                                        .formatted(new DataSize(needed), data.volume(), new DataSize(free)))
-                        .filter(_ -> tellsSize && free < needed));
+                                        .formatted(new DataSize(least), data.volume(), new DataSize(free)))
+                        .filter(_ -> isChosen && tellsSize && free < least),
+                Optional.of(
+                                "the copy of its database and its later starts may take %s, and %s has room for %s; if it then waits for space, enlarge the volume, or move its folder backup elsewhere"
+                                        .formatted(new DataSize(most), data.volume(), new DataSize(free)))
+                        .filter(_ -> isChosen && tellsSize && free < most));
     }
 
     private Optional<String> readOnly() {
@@ -82,31 +95,45 @@ public final class RoomForRepair {
 
     /** {@link DatabaseCopies#mayAdd}, by the names of the files alone. */
     public Verdict mayAddCopy() {
-        return copies.mayAdd(oldFiles(VolumeFiles.list(paths.snapshots(), FileKind.SNAPSHOT).reversed().stream()
-                .findFirst()));
+        return copies.mayAdd(oldFilesIfTight(newestSnapshot()));
+    }
+
+    private Optional<Named> newestSnapshot() {
+        return VolumeFiles.list(paths.snapshots(), FileKind.SNAPSHOT).reversed().stream()
+                .findFirst();
     }
 
     /** Before the data are moved aside. No server may run. */
     void deleteOldFiles() throws IOException {
-        deleteOldFiles(base());
+        if (!oldFilesIfTight(newestSnapshot()).isEmpty()) { // otherwise no file needs to be read
+            Optional<Named> base = base();
+            delete(oldFilesIfTight(base), base);
+        }
     }
 
     /** Before the data are copied. No server may run. */
     void makeForRecovery() throws IOException {
         Optional<Named> base = base();
-        deleteOldFiles(base);
-        long needed = copies.size() + treeBytes(base);
-        boolean isShort = true;
-        while (isShort) {
-            isShort = VolumeSpace.of(paths.root()).freeBytes() < needed && copies.deleteDisposable();
+        long tree = treeBytes(base);
+        BooleanSupplier isShort = () -> {
+            DiskSpace data = VolumeSpace.of(paths.root());
+            return data.freeBytes() < copies.size() + 2 * data.reserve() + tree;
+        };
+        boolean deletes = true;
+        while (deletes) {
+            deletes = isShort.getAsBoolean() && copies.deleteDisposable();
         }
+        delete(isShort.getAsBoolean() ? oldFiles(base) : oldFilesIfTight(base), base);
     }
 
-    private void deleteOldFiles(Optional<Named> base) throws IOException {
-        List<Path> old = oldFiles(base);
+    private void delete(List<Path> old, Optional<Named> base) throws IOException {
         if (!old.isEmpty()) {
             Directories.force(base.orElseThrow().file());
             Directories.force(files.snapshots());
+            LOG.warn(
+                    "deletes {} snapshots and logs from before {}, because its volume is short of room",
+                    old.size(),
+                    base.orElseThrow().file().getFileName());
             for (Path file : old) {
                 Files.deleteIfExists(file);
             }
@@ -137,13 +164,21 @@ public final class RoomForRepair {
             List<Named> old = base.isEmpty()
                     ? List.of()
                     : new OldFiles(files).before(base.get().zxid());
-            boolean matters = copies.volumes().stream()
-                    .anyMatch(volume ->
-                            DatabaseFiles.bytes(old) > VolumeSpace.of(volume).freeBytes() / NEGLIGIBLE_DIVISOR);
-            return matters ? old.stream().map(Named::file).toList() : List.of();
+            return old.stream().map(Named::file).toList();
         } catch (IOException e) {
             throw DiskFailures.of(paths.root(), e);
         }
+    }
+
+    /** Half of a volume takes any tree that a leader allows. A volume may also be a folder on a large disk that others fill. */
+    private List<Path> oldFilesIfTight(Optional<Named> base) {
+        List<Path> old = oldFiles(base);
+        boolean isTight = copies.volumes().stream().anyMatch(volume -> {
+            DiskSpace space = VolumeSpace.of(volume);
+            return space.freeBytes() < space.totalBytes() / 2
+                    && DatabaseCopies.bytesOn(volume, old) > space.freeBytes() / NEGLIGIBLE_DIVISOR;
+        });
+        return isTight ? old : List.of();
     }
 
     /** Each later transaction may have added to the tree. */

@@ -187,7 +187,11 @@ public final class MemberHttp implements AutoCloseable {
                 new Repair(member.context(), member.disk(), member.adoption()::current, member.applyFailures()::last);
         control.on("GET", DatabaseFacts.PATH, body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
                 .on("GET", CopyList.PATH, body -> HttpAnswer.json(JSON.std.asString(repair.copies())))
-                .on("GET", RepairRoom.PATH, _ -> json(repair.room(), "it has not checked its volume yet"))
+                .onQuery(
+                        "GET",
+                        RepairRoom.PATH,
+                        (query, _) -> json(
+                                repair.room(query.equals(RepairRoom.OF_CHOSEN)), "it has not checked its volume yet"))
                 .on("POST", "/resync", body -> ordered(repair.resync(body), stop))
                 .on("POST", RecoveryOrder.PATH, body -> ordered(repair.recover(body), stop));
     }

@@ -130,11 +130,17 @@ public final class Repair {
                 .toMap();
     }
 
-    /** What its volumes have room for; empty before they are locked. May read the whole database. */
-    public Optional<RepairRoom> room() throws IOException {
-        return disk.get().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new RoomForRepair(disk.get().orElseThrow().paths()).foresee());
+    /**
+     * What its volumes have room for; empty before they are locked.
+     *
+     * @param isChosen whether the ensemble is to be formed again from its volume; it then reads the whole database
+     */
+    public Optional<RepairRoom> room(boolean isChosen) throws IOException {
+        if (disk.get().isEmpty()) {
+            return Optional.empty();
+        }
+        RoomForRepair room = new RoomForRepair(disk.get().orElseThrow().paths());
+        return Optional.of(isChosen ? room.foreseeRecovery(state().orElseThrow()) : room.foresee());
     }
 
     private static Copy inSeconds(Copy copy) {
@@ -229,7 +235,7 @@ public final class Repair {
         RepairRoom room;
         try {
             state = state().orElseThrow();
-            room = new RoomForRepair(disk.get().orElseThrow().paths()).foresee(state);
+            room = new RoomForRepair(disk.get().orElseThrow().paths()).foreseeRecovery(state);
         } catch (IOException e) {
             return Verdict.no("its volume cannot be read (%s); see the node's log".formatted(e));
         }

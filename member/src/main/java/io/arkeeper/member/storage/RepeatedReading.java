@@ -42,15 +42,19 @@ public final class RepeatedReading {
     DatabaseState await() throws IOException {
         Optional<DatabaseState> verdict = read();
         while (verdict.isEmpty()) {
-            try {
-                Thread.sleep(INTERVAL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("stopped while it waited for a read error to pass");
-            }
+            pause();
             verdict = read();
         }
         return verdict.get();
+    }
+
+    static void pause() throws InterruptedIOException {
+        try {
+            Thread.sleep(INTERVAL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("stopped while it waited for a read error to pass");
+        }
     }
 
     /**

@@ -50,7 +50,7 @@ final class RoomForRepairIT {
     }
 
     private RepairRoom room() throws IOException {
-        return new RoomForRepair(disk.paths()).foresee();
+        return new RoomForRepair(disk.paths()).foreseeRecovery(files.read());
     }
 
     private DatabaseFiles copy(String name) {
@@ -72,7 +72,7 @@ final class RoomForRepairIT {
     @Test
     void aResyncLeavesTheRoomThatWasForeseen() throws IOException {
         small.fill(1 << 20);
-        long takes = room().takesBytes().orElseThrow();
+        long takes = new RoomForRepair(disk.paths()).foresee().takesBytes().orElseThrow();
 
         disk.repair().resync(new MemberIdentity("test", "zk", 1));
 
@@ -80,6 +80,23 @@ final class RoomForRepairIT {
         assertThat(disk.space().ofEach().getFirst().mayStart(takes - (64 << 10)).yes())
                 .isTrue();
         assertThat(copy("set-aside").read().isSound()).isTrue();
+    }
+
+    @Test
+    void oldFilesStayInTheCopyWhileHalfOfTheVolumeIsFree() throws IOException {
+        disk.repair().resync(new MemberIdentity("test", "zk", 1));
+
+        assertThat(copy("set-aside").listLogs()).hasSize(2);
+    }
+
+    @Test
+    void logsThatMayNotHaveAddedToTheTreeGiveAWarning_andNoRefusal() throws IOException {
+        Files.delete(files.listLogs().getFirst().file());
+        assertThat(room().recoveryWarning()).isEmpty();
+        Files.write(files.listLogs().getLast().file(), new byte[9 << 20], StandardOpenOption.APPEND);
+
+        assertThat(room().recoveryRefusal()).isEmpty();
+        assertThat(room().recoveryWarning()).get().asString().contains("move its folder backup elsewhere");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,8 +21,10 @@ final class ReadableCopyTest {
     @TempDir
     private Path root;
 
+    private boolean hasPassed;
+
     /** A read ends before the unreadable bytes, and fails if it begins in them. */
-    private static FileBytes.Opener unreadable(long from, long to) {
+    private FileBytes.Opener unreadable(long from, long to) {
         return path -> {
             FileBytes file = FileBytes.open(path);
             return new FileBytes() {
@@ -32,7 +35,7 @@ final class ReadableCopyTest {
 
                 @Override
                 public int read(ByteBuffer target, long offset) throws IOException {
-                    if (offset >= from && offset < to) {
+                    if (!hasPassed && offset >= from && offset < to) {
                         throw new IOException("Input/output error");
                     }
                     return file.read(
@@ -54,9 +57,24 @@ final class ReadableCopyTest {
         new Random(1).nextBytes(bytes);
         Path file = Files.write(root.resolve("snapshot.1"), bytes);
 
-        ReadableCopy.copyBlocks(file, root.resolve("copy"), unreadable(70 * BLOCK, 71 * BLOCK));
+        ReadableCopy.copyBlocks(file, root.resolve("copy"), unreadable(70 * BLOCK, 71 * BLOCK), _ -> false);
 
         Arrays.fill(bytes, 70 * BLOCK, 71 * BLOCK, (byte) 0xff);
+        assertThat(root.resolve("copy")).hasBinaryContent(bytes);
+    }
+
+    @Test
+    void anErrorThatPassesSpoilsNothing() throws IOException {
+        byte[] bytes = new byte[200 * BLOCK + 7];
+        new Random(1).nextBytes(bytes);
+        Path file = Files.write(root.resolve("snapshot.1"), bytes);
+        AtomicInteger readings = new AtomicInteger();
+
+        ReadableCopy.copyBlocks(file, root.resolve("copy"), unreadable(0, bytes.length), _ -> {
+            hasPassed = readings.incrementAndGet() == 3;
+            return true;
+        });
+
         assertThat(root.resolve("copy")).hasBinaryContent(bytes);
     }
 
@@ -70,7 +88,7 @@ final class ReadableCopyTest {
 
         for (int from = 0; from < 800; from++) {
             Files.deleteIfExists(log);
-            ReadableCopy.copyBlocks(original, log, unreadable(from, BLOCK));
+            ReadableCopy.copyBlocks(original, log, unreadable(from, BLOCK), _ -> false);
 
             DatabaseState copy = files.readForStart();
             assertThat(copy.starts()).as("unreadable from byte %d", from).isFalse();

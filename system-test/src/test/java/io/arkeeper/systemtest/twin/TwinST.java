@@ -34,5 +34,9 @@ final class TwinST {
         Result result = twins.run(Disturbance.named(name), "sample");
 
         assertThat(result.hasPassed()).withFailMessage(result::details).isTrue();
+        // Plain servers that a busy machine has delayed must not excuse a member.
+        assertThat(((Result.Compared) result).comparison().members().down())
+                .withFailMessage(result::details)
+                .isEmpty();
     }
 }

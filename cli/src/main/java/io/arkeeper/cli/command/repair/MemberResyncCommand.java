@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "",
             "For a member whose database is damaged. It does not vote until it is synced, so it refuses if the others"
                     + " have no quorum without it, or if no member serves. Its old data stays on its volume"
-                    + " (set-aside/) until you delete it.",
+                    + " (set-aside/) until you delete it. Where room is short, old snapshots and logs that no start needs are deleted.",
             "",
             TargetOptions.RULE
         },

@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
             "Form an ensemble again whose majority of volumes is lost or damaged, from the best volume that is left.",
             "",
             "Shows what each volume holds, and asks. The chosen volume is copied first; the data of the others is moved"
-                    + " aside, not deleted. Refused while a member serves or a quorum is still possible, and if another"
+                    + " aside. Where room is short, old snapshots and logs that no start needs are deleted."
+                    + " Refused while a member serves or a quorum is still possible, and if another"
                     + " volume holds newer data. After an interruption, run the same command again to continue.",
             "",
             TargetOptions.RULE

@@ -59,7 +59,7 @@ record FullRestore(BackupMembers members, MemberReport source, BackupTasks tasks
             new MemberRooms(members.client(), listener).requireForRestore(source, checked);
             guard.require(guard.loss(prepared));
             listener.showAndRequire(
-                    "All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/), and stays until you delete it."
+                    "All data get their state of %s.%nAll members restart, and all sessions end. The present data is moved aside on each volume (set-aside/), and stays until you delete it. On a volume that is more than half full, old snapshots and logs that no start needs are deleted."
                             .formatted(prepared.moment()));
             guard.requireAgain(prepared);
             ordered = answering();

@@ -27,12 +27,13 @@ public record MemberRooms(Ensemble client, Listener listener) {
     private static final int HALF_PERCENT = 50;
 
     void requireForRecovery(MemberReport chosen, List<MemberReport> others) {
-        Optional<RepairRoom> room = ask(chosen);
+        Optional<RepairRoom> room = ask(chosen, RepairRoom.PATH + "?" + RepairRoom.OF_CHOSEN);
         List<String> problems = new ArrayList<>();
         room.flatMap(own -> own.refusal().or(own::recoveryRefusal))
                 .ifPresent(why -> problems.add(problem(chosen, why)));
-        problems.addAll(problems(others, room.map(RepairRoom::treeBytes).orElse(0L)));
+        problems.addAll(problems(others, room.map(RepairRoom::snapshotBytes).orElse(0L)));
         MemberCopies.refuse(problems);
+        room.flatMap(RepairRoom::recoveryWarning).ifPresent(why -> listener.warning(chosen.name() + ": " + why));
     }
 
     /**
@@ -66,10 +67,14 @@ public record MemberRooms(Ensemble client, Listener listener) {
         return "%s: %s. Nothing was changed".formatted(member.name(), why);
     }
 
-    /** Empty for a member of an earlier version. */
     private Optional<RepairRoom> ask(MemberReport member) {
-        HttpGet.Answer answer = client.getControl(
-                member.name(), Ensemble.controlPort(member), RepairRoom.PATH, MemberDisks.TO_READ_A_DISK);
+        return ask(member, RepairRoom.PATH);
+    }
+
+    /** Empty for a member of an earlier version. */
+    private Optional<RepairRoom> ask(MemberReport member, String path) {
+        HttpGet.Answer answer =
+                client.getControl(member.name(), Ensemble.controlPort(member), path, MemberDisks.TO_READ_A_DISK);
         if (answer.status() == UNKNOWN_PATH) {
             member.disk()
                     .usage()

@@ -79,7 +79,7 @@ final class RecoveryTest {
 
         @Override
         public HttpGet.Answer getControl(String pod, int controlPort, String path, Duration timeout) {
-            return path.equals("/room")
+            return path.startsWith("/room")
                     ? rooms.getOrDefault(pod, new HttpGet.Answer(404, "nothing at this path")) // as version 0.5.0
                     : new HttpGet.Answer(200, disks.get(pod));
         }
@@ -166,7 +166,8 @@ final class RecoveryTest {
         members.holding("zk-1", 3, "0x300000009").holding("zk-4", 4, "0x400000002");
         members.rooms.put("zk-1", new HttpGet.Answer(200, "{\"takesBytes\": 2097152}"));
         members.rooms.put(
-                "zk-4", new HttpGet.Answer(200, "{\"treeBytes\": 3145728, \"recoveryRefusal\": \"it lacks room\"}"));
+                "zk-4",
+                new HttpGet.Answer(200, "{\"snapshotBytes\": 3145728, \"recoveryRefusal\": \"it lacks room\"}"));
 
         assertThatThrownBy(this::recover)
                 .hasMessageContainingAll(

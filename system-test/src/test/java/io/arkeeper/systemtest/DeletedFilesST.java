@@ -134,6 +134,58 @@ final class DeletedFilesST {
         }
     }
 
+    @Test
+    void aMemberSavesItsTreeAlthoughItsNextLogCouldNotBegin() throws Exception {
+        FailingDisk disk = FailingDisk.compiledIn(root.resolve("disk"));
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1, disk.values() + "\nextraConfig: {snapCount: 1000}")) {
+            String pod = ensemble.pod(0);
+            DatabaseFiles files = ensemble.files(pod);
+            try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {
+                Children.create(client, "/app", 30);
+                disk.fill(files.snapshots());
+                for (DatabaseFiles.Named log : files.listLogs()) { // there, the open log can still be written
+                    Files.move(log.file(), root.resolve(log.file().getFileName()));
+                }
+                disk.fill(files.logs());
+                for (int i = 0; i < 1500; i++) {
+                    client.create("/n" + i, null, OPEN_ACL_UNSAFE, PERSISTENT, (_, _, _, _) -> {}, null);
+                }
+                ensemble.awaitReason(pod, "stays until it can write a snapshot");
+            }
+
+            disk.restore();
+
+            ensemble.pods().await("it starts again", TestEnsemble.DEADLINE, all -> all.getFirst().restarts() > 0);
+            ensemble.leader();
+            assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
+        }
+    }
+
+    @Test
+    void aMemberStartsAgainAfterItsLogVolumeWasEmptied_andAfterItsNotesWereDeleted() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1, "txnLog: {storage: 1Gi}")) {
+            String pod = ensemble.pod(0);
+            Path data = ensemble.pods().data(pod);
+            Children.create(ensemble.clients(), "/app", 30);
+
+            for (List<Path> deleted : List.of(
+                    Directories.list(data.resolveSibling("txnlog-" + pod)),
+                    List.of(data.resolve("member.json"), data.resolve("conf"), data.resolve("data/myid")))) {
+                ensemble.pods().pause(pod);
+                for (Path path : deleted) {
+                    assertThat(path).exists();
+                    Directories.delete(path);
+                }
+                ensemble.pods().resume(pod);
+                ensemble.stop(pod);
+
+                ensemble.pods().start(pod);
+                ensemble.awaitStart(List.of(pod));
+                assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
+            }
+        }
+    }
+
     private static void awaitRepairs(TestEnsemble ensemble, int repairs) {
         await().atMost(TestEnsemble.DEADLINE)
                 .until(() -> ensemble.sum("arkeeper_repairs_total{kind=\"files-missing\"}") == repairs);

@@ -10,6 +10,7 @@ import io.arkeeper.member.storage.DatabaseFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,7 +115,7 @@ final class DiskErrorsAtStartST {
             DatabaseFiles files = ensemble.files(pod);
             Optional<String> last = Optional.of(Zxid.text(files.read().restorable()));
             Path log = files.listLogs().getLast().file();
-            Path moved = Files.move(log, root.resolve("moved"));
+            Path moved = Files.move(log, files.snapshots().resolve(log.getFileName()));
             Path stray = Files.createFile(files.snapshots().resolve("log.1.bak"));
             ensemble.pods().start(pod);
             ensemble.awaitHealing(pod, "waits", found -> found.waiting().isPresent());
@@ -153,6 +154,86 @@ final class DiskErrorsAtStartST {
             ensemble.awaitReady();
             assertThat(ensemble.healing(pod).repairs()).isEmpty();
             assertThat(volume.resolve("set-aside")).doesNotExist();
+        }
+    }
+
+    @Test
+    void aMemberWhoseLogIsCopiedBackWaitsForItsRestart() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
+            String pod = ensemble.pod(0);
+            Children.create(ensemble.clients(), "/app", 200);
+            ensemble.stop(pod);
+            Optional<String> last = Optional.of(Zxid.text(ensemble.files(pod).read().restorable()));
+            Path log = ensemble.files(pod).listLogs().getLast().file();
+            byte[] whole = Files.readAllBytes(log);
+            Files.delete(log);
+            ensemble.pods().start(pod);
+            ensemble.awaitHealing(pod, "waits", found -> found.waiting().isPresent());
+
+            Files.write(log, Arrays.copyOf(whole, 2 * PAGE));
+            assertWaitsForRestart(ensemble, pod);
+            Files.write(log, whole);
+            ensemble.awaitHealing(pod, "has its whole log", found -> found.holds().equals(last));
+
+            ensemble.stop(pod);
+            ensemble.pods().start(pod);
+            ensemble.awaitReady();
+            assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aHalfCopiedLogHasNoVoteAfterADroppedResync_untilAQuorumHasTheData() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 3, disk.values())) {
+            String pod = ensemble.pod(0);
+            Children.create(ensemble.clientsOf(pod), "/app", 200);
+            ensemble.stop(pod);
+            ensemble.stop(ensemble.pod(1));
+            Path log = ensemble.files(pod).listLogs().getLast().file();
+            byte[] whole = Files.readAllBytes(log);
+            Files.delete(log);
+            ensemble.pods().start(pod);
+            ensemble.awaitHealing(pod, "waits", found -> found.waiting().isPresent());
+            ensemble.pods().automaticRestarts(false);
+            disk.failReads(ensemble.pods().data(pod).resolve("data/myid")); // as above
+            ensemble.pods().start(ensemble.pod(1));
+            await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.log(pod).contains("myid cannot be read"));
+            ensemble.stop(pod);
+            disk.restore();
+
+            ensemble.stop(ensemble.pod(1));
+            Files.write(log, Arrays.copyOf(whole, 2 * PAGE));
+            ensemble.pods().automaticRestarts(true);
+            ensemble.pods().start(pod);
+            assertWaitsForRestart(ensemble, pod);
+
+            ensemble.pods().start(ensemble.pod(1));
+            ensemble.awaitReady();
+            assertThat(Children.at(ensemble.clientsOf(pod), "/app")).isEqualTo(200);
+        }
+    }
+
+    private static void assertWaitsForRestart(TestEnsemble ensemble, String pod) {
+        String advice = "restart it once they are complete";
+        await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.ask(pod)
+                .filter(report -> report.reason().contains(advice) || report.state().equals("RUNNING"))
+                .isPresent());
+        assertThat(ensemble.ask(pod).orElseThrow().reason()).contains(advice);
+    }
+
+    @Test
+    void aMemberThatWaitsForAReadErrorCanBeStopped() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1, disk.values())) {
+            String pod = ensemble.pod(0);
+            Children.create(ensemble.clients(), "/app", 30);
+            ensemble.stop(pod);
+            disk.failReads(ensemble.files(pod).logs());
+            ensemble.pods().start(pod);
+            await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.log(pod).contains("cannot be read further"));
+
+            ensemble.stop(pod);
+
+            assertThat(ensemble.pods().status(pod).lastExit()).hasValue(MemberExit.OK.number());
         }
     }
 

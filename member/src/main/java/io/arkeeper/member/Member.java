@@ -2,6 +2,7 @@ package io.arkeeper.member;
 
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Obstacle;
@@ -16,6 +17,7 @@ import io.arkeeper.member.common.Notice;
 import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.config.WantedTopology;
+import io.arkeeper.member.disk.DiskOrder.OwnRepair;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.disk.FenceFile;
 import io.arkeeper.member.disk.LoneRecovery;
@@ -208,6 +210,13 @@ public final class Member {
     private void serve(MemberDisk own) {
         parts.applyFailures().open(own.paths().snapshots());
         parts.fence().open(new FenceFile(own.paths()));
+        Optional<OwnRepair> dropped = parts.healing().droppedRepair();
+        if (dropped.isPresent() && own.survey().hasDatabase()) {
+            throw new MemberFailure(
+                    MemberExit.DATABASE_UNREADABLE,
+                    "it has not healed, and reads its files again, because "
+                            + dropped.get().reason());
+        }
         status.enter(MemberState.STARTING, "loading its database");
         running = Optional.of(newRunningMember.apply(own));
         running.get().run();

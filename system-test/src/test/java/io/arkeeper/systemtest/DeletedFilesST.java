@@ -137,7 +137,8 @@ final class DeletedFilesST {
     @Test
     void aMemberSavesItsTreeAlthoughItsNextLogCouldNotBegin() throws Exception {
         FailingDisk disk = FailingDisk.compiledIn(root.resolve("disk"));
-        try (TestEnsemble ensemble = TestEnsemble.started(root, 1, disk.values() + "\nextraConfig: {snapCount: 1000}")) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.started(root, 1, disk.values() + "\nextraConfig: {snapCount: 1000}")) {
             String pod = ensemble.pod(0);
             DatabaseFiles files = ensemble.files(pod);
             try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {
@@ -155,7 +156,11 @@ final class DeletedFilesST {
 
             disk.restore();
 
-            ensemble.pods().await("it starts again", TestEnsemble.DEADLINE, all -> all.getFirst().restarts() > 0);
+            ensemble.pods()
+                    .await(
+                            "it starts again",
+                            TestEnsemble.DEADLINE,
+                            all -> all.getFirst().restarts() > 0);
             ensemble.leader();
             assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
         }

@@ -163,7 +163,8 @@ final class DiskErrorsAtStartST {
             String pod = ensemble.pod(0);
             Children.create(ensemble.clients(), "/app", 200);
             ensemble.stop(pod);
-            Optional<String> last = Optional.of(Zxid.text(ensemble.files(pod).read().restorable()));
+            Optional<String> last =
+                    Optional.of(Zxid.text(ensemble.files(pod).read().restorable()));
             Path log = ensemble.files(pod).listLogs().getLast().file();
             byte[] whole = Files.readAllBytes(log);
             Files.delete(log);
@@ -173,7 +174,8 @@ final class DiskErrorsAtStartST {
             Files.write(log, Arrays.copyOf(whole, 2 * PAGE));
             assertWaitsForRestart(ensemble, pod);
             Files.write(log, whole);
-            ensemble.awaitHealing(pod, "has its whole log", found -> found.holds().equals(last));
+            ensemble.awaitHealing(
+                    pod, "has its whole log", found -> found.holds().equals(last));
 
             ensemble.stop(pod);
             ensemble.pods().start(pod);
@@ -216,7 +218,8 @@ final class DiskErrorsAtStartST {
     private static void assertWaitsForRestart(TestEnsemble ensemble, String pod) {
         String advice = "restart it once they are complete";
         await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.ask(pod)
-                .filter(report -> report.reason().contains(advice) || report.state().equals("RUNNING"))
+                .filter(report ->
+                        report.reason().contains(advice) || report.state().equals("RUNNING"))
                 .isPresent());
         assertThat(ensemble.ask(pod).orElseThrow().reason()).contains(advice);
     }

@@ -39,12 +39,31 @@ public sealed interface DiskOrder {
      * @param majority for a tree that differs: the members that agreed with each other, and their lineages
      * @param isDisposable whether the member may delete the copy later: it holds nothing that the leader lacks, and no user's file
      * @param isConfirmed whether it has checked the quorum again, so that files may have moved
+     * @param mayStart whether it may use its files if it drops the order; otherwise a person may be copying them just then
      */
     record OwnRepair(
-            RepairKind kind, String reason, Map<MemberId, String> majority, boolean isDisposable, boolean isConfirmed) {
+            RepairKind kind,
+            String reason,
+            Map<MemberId, String> majority,
+            boolean isDisposable,
+            boolean isConfirmed,
+            boolean mayStart) {
+
+        public OwnRepair(
+                RepairKind kind,
+                String reason,
+                Map<MemberId, String> majority,
+                boolean isDisposable,
+                boolean isConfirmed) {
+            this(kind, reason, majority, isDisposable, isConfirmed, true);
+        }
+
+        public OwnRepair withoutStart() {
+            return new OwnRepair(kind, reason, majority, isDisposable, isConfirmed, false);
+        }
 
         public OwnRepair confirmed() {
-            return new OwnRepair(kind, reason, majority, isDisposable, true);
+            return new OwnRepair(kind, reason, majority, isDisposable, true, mayStart);
         }
 
         private Map<String, Object> fields() {
@@ -60,7 +79,9 @@ public sealed interface DiskOrder {
                     "disposable",
                     isDisposable,
                     "confirmed",
-                    isConfirmed);
+                    isConfirmed,
+                    "mayStart",
+                    mayStart);
         }
 
         private static OwnRepair parse(Map<?, ?> fields) throws IOException {
@@ -76,7 +97,8 @@ public sealed interface DiskOrder {
                     String.valueOf(fields.get("reason")),
                     majority,
                     Boolean.TRUE.equals(fields.get("disposable")),
-                    Boolean.TRUE.equals(fields.get("confirmed")));
+                    Boolean.TRUE.equals(fields.get("confirmed")),
+                    !Boolean.FALSE.equals(fields.get("mayStart")));
         }
     }
 

@@ -91,7 +91,23 @@ public final class JoinRecord {
         }
     }
 
-    private void writing(DiskFailures.Writing action) {
+    /** Whether the log's own volume is there, and looks like one that has replaced it. */
+    public boolean lacksNoteBesideLog() {
+        return paths.noteBesideLog().filter(Files::notExists).isPresent() && Files.isDirectory(paths.logDir());
+    }
+
+    /** Call it only while no file of the next start is missing, because the lack of the note proves that logs are lost. */
+    public void restoreNoteBesideLog() {
+        writing(() -> {
+            Optional<MemberNote> note = notes.besideData();
+            if (note.isPresent()) {
+                DurableFile.replace(
+                        paths.noteBesideLog().orElseThrow(), note.get().text());
+            }
+        });
+    }
+
+    private synchronized void writing(DiskFailures.Writing action) {
         DiskFailures.writing(paths.root(), action);
     }
 }

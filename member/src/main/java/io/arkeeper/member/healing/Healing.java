@@ -8,6 +8,7 @@ import io.arkeeper.core.healing.RepairKind;
 import io.arkeeper.core.healing.TreeGroups;
 import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.member.common.Notice;
+import io.arkeeper.member.disk.DiskOrder.OwnRepair;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.disk.RepairsFile;
 import io.arkeeper.member.server.LiveDatabase;
@@ -35,6 +36,7 @@ public final class Healing {
     private volatile Optional<Long> goodUpTo = Optional.empty(); // of a database that allows no start
     private volatile Optional<String> waiting = Optional.empty();
     private volatile boolean lackedRoom;
+    private volatile Optional<OwnRepair> dropped = Optional.empty();
     private volatile Optional<TreeGroups> compared = Optional.empty();
 
     public Healing(MemberContext context, Consumer<Notice> events, InstantSource clock) {
@@ -99,6 +101,15 @@ public final class Healing {
 
     boolean lackedRoom() {
         return lackedRoom;
+    }
+
+    void dropped(OwnRepair repair) {
+        dropped = Optional.of(repair);
+    }
+
+    /** A resync that was dropped at this start, and whose files stay refused: no person has asked for this start. */
+    public Optional<OwnRepair> droppedRepair() {
+        return dropped;
     }
 
     void damaged(Optional<String> sentence) {

@@ -4,6 +4,7 @@ import io.arkeeper.core.Verdict;
 import io.arkeeper.core.healing.RepairKind;
 import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.common.MemberFailure;
+import io.arkeeper.member.disk.JoinRecord;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.server.LiveDatabase;
 import io.arkeeper.member.status.MemberContext;
@@ -29,6 +30,7 @@ public final class MissingFileCheck implements AutoCloseable {
 
     private final Healing healing;
     private final MemberContext context;
+    private final JoinRecord notes;
     private final OwnResync resync;
     private final RepairFromMemory repair;
     private final Supplier<Optional<LiveDatabase>> database;
@@ -38,6 +40,7 @@ public final class MissingFileCheck implements AutoCloseable {
     public MissingFileCheck(Healing healing, MemberDisk disk, Supplier<Optional<LiveDatabase>> database) {
         this.healing = healing;
         this.context = healing.context();
+        this.notes = disk.entry();
         this.resync = new OwnResync(healing, disk);
         this.repair = new RepairFromMemory(healing, resync);
         this.database = database;
@@ -71,6 +74,7 @@ public final class MissingFileCheck implements AutoCloseable {
     /** Returns false while a file is known to be missing. */
     private synchronized boolean check(LiveDatabase live) {
         try {
+            boolean lacksNote = notes.lacksNoteBesideLog(); // first, so that logs which went with it are found
             find(live);
             if (missing.isPresent()) {
                 Verdict repaired = repair(live);
@@ -81,6 +85,9 @@ public final class MissingFileCheck implements AutoCloseable {
                 } else {
                     healing.waitBecause(repaired.reason());
                 }
+            }
+            if (lacksNote && missing.isEmpty()) {
+                notes.restoreNoteBesideLog();
             }
         } catch (IOException | UncheckedIOException | MemberFailure e) {
             if (missing.isPresent()) {
@@ -117,7 +124,7 @@ public final class MissingFileCheck implements AutoCloseable {
             return safe;
         }
         long rolledAt = live.rollLog();
-        if (!repair.await(() -> live.applied() >= rolledAt)) {
+        if (!repair.await(() -> live.hasEnded() || live.applied() >= rolledAt) || live.applied() < rolledAt) {
             return RepairFromMemory.NOT_COMMITTED;
         }
         return repair.isSafe(live).yes() && live.replaceMissing(rolledAt) ? safe : RepairFromMemory.CHANGED;

@@ -17,6 +17,7 @@ import io.arkeeper.member.disk.RoomForCopy;
 import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.storage.LineageFile;
+import io.arkeeper.member.storage.UnreadableNote;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,7 @@ public final class OwnResync {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int CONFIRMATION_ATTEMPTS =
             15; // a restarted pod may need some seconds to resolve the others' names
+    private static final Verdict SOUND_AGAIN = Verdict.no("its files allow a start again"); // and a quorum has the data
 
     private final Healing healing;
     private final MemberContext context;
@@ -103,7 +105,11 @@ public final class OwnResync {
             Verdict verdict = confirm(repair);
             if (!verdict.yes()) {
                 LOG.warn("keeps its data after all: {}", verdict.reason());
-                disk.orders().forget();
+                if (verdict.equals(SOUND_AGAIN)) {
+                    disk.orders().forget();
+                } else {
+                    drop(repair);
+                }
                 return;
             }
             disk.orders().give(new DiskOrder.Resync(order.id(), Instant.now(), Optional.of(repair.confirmed())));
@@ -114,15 +120,21 @@ public final class OwnResync {
         disk.repair().resync(context.self(), repair.isDisposable());
     }
 
+    /** Forgets the order, although no quorum has confirmed it. */
+    public void drop(OwnRepair repair) {
+        if (!repair.mayStart()
+                && !repair.isConfirmed()
+                && new RestoreFiles(disk.paths()).begun().isEmpty()) {
+            healing.dropped(repair);
+        }
+        disk.orders().forget();
+    }
+
     private Verdict confirm(OwnRepair repair) {
         context.status().enter(MemberState.CHECKING_DISK, "asks the other members before it moves its data aside");
         Optional<Epochs> ofSoundFiles;
         try {
-            ofSoundFiles = repair.kind() == RepairKind.DAMAGED_AT_START
-                    ? Optional.of(disk.paths().database().readForStart())
-                            .filter(DatabaseState::starts)
-                            .map(DatabaseState::epochs)
-                    : Optional.empty();
+            ofSoundFiles = repair.kind() == RepairKind.DAMAGED_AT_START ? epochsOfSoundFiles() : Optional.empty();
         } catch (IOException e) {
             return Verdict.no("its files cannot be read (%s)".formatted(e));
         }
@@ -137,7 +149,7 @@ public final class OwnResync {
                     && ofSoundFiles
                             .filter(epochs -> !locksOut(decision, epochs))
                             .isPresent()) {
-                return Verdict.no("its files allow a start again");
+                return SOUND_AGAIN;
             }
             if (verdict.yes()) {
                 Verdict room = new RoomForCopy(disk.paths()).make(decision.storedBytes());
@@ -154,6 +166,16 @@ public final class OwnResync {
                 return verdict;
             }
             context.stop().pause(POLL_INTERVAL);
+        }
+    }
+
+    private Optional<Epochs> epochsOfSoundFiles() throws IOException {
+        try {
+            return Optional.of(disk.paths().database().readForStart())
+                    .filter(DatabaseState::starts)
+                    .map(DatabaseState::epochs);
+        } catch (UnreadableNote e) {
+            return Optional.empty(); // the earlier verdict stands
         }
     }
 

@@ -50,7 +50,11 @@ public final class OrderExecution {
     public void carryOut(DiskOrder order, DiskFinding found) {
         if (!hasBegun(order, found) && order.at().plus(ORDER_LIFETIME).isBefore(Instant.now())) {
             LOG.warn("ignores the order given at {}, which may be outdated; run the command again", order.at());
-            disk.orders().forget();
+            if (order instanceof DiskOrder.Resync resync && resync.own().isPresent()) {
+                own.drop(resync.own().get());
+            } else {
+                disk.orders().forget();
+            }
             return;
         }
         switch (order) {

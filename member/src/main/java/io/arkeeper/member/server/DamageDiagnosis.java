@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Says why the server cannot load its database, and which command helps. It reads the files and changes nothing. */
-final class DamageDiagnosis {
+public final class DamageDiagnosis {
 
     private DamageDiagnosis() {}
 
@@ -70,6 +70,13 @@ final class DamageDiagnosis {
                                         : "run ",
                                 withoutOthers(refused)),
                 refused.<Exception>map(DamagedDatabase::new).orElse(failure)));
+    }
+
+    /** The reason of a member whose verdict allows no start. */
+    public static String ofRefused(DatabaseFiles files, DatabaseState refused) {
+        return unreadable(files, new DamagedDatabase(refused), true)
+                .orElseThrow()
+                .getMessage();
     }
 
     /** The error does not always say which of two volumes has failed. */

@@ -235,7 +235,7 @@ public final class EmbeddedServer {
     }
 
     private Optional<Holdings> holdings() {
-        return Optional.ofNullable(peer)
+        return runningPeer()
                 .map(QuorumPeer::getActiveServer)
                 .filter(ZooKeeperServer::isRunning)
                 .map(server -> SessionHoldings.of(server, options.context().confinement()));
@@ -269,10 +269,10 @@ public final class EmbeddedServer {
         return Optional.ofNullable(peer).filter(Thread::isAlive);
     }
 
-    /** Whether the peer's thread ended within the time. */
+    /** Whether the peer's thread ended within the time. It does not wait for a start, which holds the lock that a join needs. */
     public boolean awaitEnd(long millis) throws InterruptedException {
         GuardedPeer running = peer;
-        if (running == null) {
+        if (running == null || !running.isAlive()) {
             return true;
         }
         running.join(millis);
@@ -323,7 +323,7 @@ public final class EmbeddedServer {
     /** Empty unless this server serves. */
     public Optional<StoredTree> tree() {
         GuardedPeer running = peer;
-        ZooKeeperServer server = running == null ? null : running.getActiveServer();
+        ZooKeeperServer server = running == null || !running.isAlive() ? null : running.getActiveServer();
         if (!ServerViews.serves(server)) {
             return Optional.empty();
         }
@@ -345,7 +345,7 @@ public final class EmbeddedServer {
 
     /** See {@link LeaderTerm#predecessors()}. */
     public List<String> predecessors() {
-        return Optional.ofNullable(peer)
+        return runningPeer()
                 .map(QuorumPeer::getActiveServer)
                 .map(EmbeddedTerm::predecessors)
                 .orElse(List.of());

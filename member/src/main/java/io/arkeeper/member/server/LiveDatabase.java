@@ -39,6 +39,11 @@ public final class LiveDatabase {
         return peer.files().lastSynced();
     }
 
+    /** Nothing is applied any more then. */
+    public boolean hasEnded() {
+        return !peer.isAlive();
+    }
+
     public long acceptedEpoch() throws IOException {
         return peer.getAcceptedEpoch();
     }

@@ -63,13 +63,22 @@ public final class RepeatedReading {
      * @throws IOException if a volume fails as a whole
      */
     public Optional<DatabaseState> read() throws IOException {
+        return read(true);
+    }
+
+    /** The same for files that have a verdict already. It changes nothing, because a note may be all that proves a loss. */
+    public Optional<DatabaseState> look() throws IOException {
+        return read(false);
+    }
+
+    private Optional<DatabaseState> read(boolean givesUpNotes) throws IOException {
         try {
             LineageFile.read(files.snapshots()); // the start needs it next
             DatabaseState state = new DatabaseReader(files, opener).readForStart();
             return haveLasted(state.readErrors()) ? Optional.of(state) : Optional.empty();
         } catch (UnreadableNote e) {
             String name = e.file().getFileName().toString();
-            if (haveLasted(List.of(Finding.readError(name, 0, e.getCause().getMessage())))) {
+            if (haveLasted(List.of(Finding.readError(name, 0, e.getCause().getMessage()))) && givesUpNotes) {
                 LOG.warn("goes on without {}, which stays unreadable; check the disk", e.file());
                 DurableFile.replace(e.file(), ""); // which each reader takes for a damaged note
             }

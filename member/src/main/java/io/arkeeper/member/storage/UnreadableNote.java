@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** The volume has not returned a note beside the snapshots. A damaged note counts as absent, but this one may be sound. */
-final class UnreadableNote extends IOException {
+public final class UnreadableNote extends IOException {
 
     private final transient Path file;
 

@@ -130,6 +130,18 @@ final class RepeatedReadingTest {
         assertThatThrownBy(() -> readAfter(120)).isInstanceOf(IOException.class);
     }
 
+    @Test
+    void anotherLookKeepsAnIndexThatStaysUnreadable() throws IOException {
+        Path index = Files.createSymbolicLink(files.snapshots().resolve("logIndex"), root);
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(reading.look()).isEmpty();
+            nanos += Duration.ofSeconds(120).toNanos();
+        }
+
+        assertThat(index).isSymbolicLink();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"logIndex", "syncedAt", "lineage"})
     void aNoteCountsAsDamagedOnlyOnceItsErrorHasLasted(String name) throws IOException {

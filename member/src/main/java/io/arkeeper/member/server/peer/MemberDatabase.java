@@ -65,8 +65,6 @@ public final class MemberDatabase extends ZKDatabase {
     private final UnappliedTransactions unapplied = new UnappliedTransactions();
     private final Object treeLock = new Object(); // held while the tree is replaced, or saved for a repair
     private BytesByZxid recent = new BytesByZxid(); // of committedLog, and guarded by its lock
-    private volatile long appended;
-    private volatile long flushed;
     private volatile long needsCopyBelow; // a zxid
 
     public MemberDatabase(FileTxnSnapLog files, PeerParts parts) {
@@ -207,7 +205,6 @@ public final class MemberDatabase extends ZKDatabase {
         }
         if (isTransaction) {
             unapplied.logged(request);
-            appended = request.getHdr().getZxid();
         }
         return isTransaction;
     }
@@ -278,16 +275,13 @@ public final class MemberDatabase extends ZKDatabase {
         return getDataTreeLastProcessedZxid() < needsCopyBelow;
     }
 
-    @Override
-    public void commit() throws IOException {
-        long zxid = appended;
-        super.commit();
-        flushed = zxid;
+    private long lastSynced() {
+        return ((CheckedTxnSnapLog) snapLog).lastSynced();
     }
 
     /** The last transaction that has left the queues of the server. */
     long lastDone(boolean isLogged) {
-        return Math.min(getDataTreeLastProcessedZxid(), isLogged ? flushed : Long.MAX_VALUE);
+        return Math.min(getDataTreeLastProcessedZxid(), isLogged ? lastSynced() : Long.MAX_VALUE);
     }
 
     /** Called before a snapshot of the leader is read, and before the log is cut. */
@@ -331,7 +325,7 @@ public final class MemberDatabase extends ZKDatabase {
     @Override
     public long fastForwardDataBase() {
         TreeReplay replay = new TreeReplay(dataTree, sessionsWithTimeouts);
-        for (TxnLogEntry entry : unapplied.between(getDataTreeLastProcessedZxid(), flushed)) {
+        for (TxnLogEntry entry : unapplied.between(getDataTreeLastProcessedZxid(), lastSynced())) {
             long zxid = entry.getHeader().getZxid();
             try {
                 replay.apply(entry);

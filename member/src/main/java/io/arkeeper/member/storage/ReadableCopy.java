@@ -117,8 +117,9 @@ public final class ReadableCopy {
     }
 
     private static void spoil(ByteBuffer buffer, int length) {
-        Arrays.fill(buffer.array(), 0, length, (byte) 0xff);
-        buffer.clear().limit(length);
+        byte[] spoiled = new byte[length];
+        Arrays.fill(spoiled, (byte) 0xff);
+        buffer.clear().put(spoiled).flip();
     }
 
     private static int write(FileChannel out, ByteBuffer buffer, long offset) throws IOException {

@@ -81,7 +81,7 @@ public final class RoomForRepair {
                                         .formatted(new DataSize(least), data.volume(), new DataSize(free)))
                         .filter(_ -> isChosen && tellsSize && free < least),
                 Optional.of(
-                                "the copy of its database and its later starts may take %s, and %s has room for %s; if it then waits for space, enlarge the volume, or move its folder backup elsewhere"
+                                "the copy of its database and a new snapshot may take up to %s, and %s has room for %s. The recovery or a later start can then stop until you enlarge the volume, so do that first if you can"
                                         .formatted(new DataSize(most), data.volume(), new DataSize(free)))
                         .filter(_ -> isChosen && tellsSize && free < most));
     }

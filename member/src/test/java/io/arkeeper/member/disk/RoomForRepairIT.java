@@ -96,7 +96,7 @@ final class RoomForRepairIT {
         Files.write(files.listLogs().getLast().file(), new byte[9 << 20], StandardOpenOption.APPEND);
 
         assertThat(room().recoveryRefusal()).isEmpty();
-        assertThat(room().recoveryWarning()).get().asString().contains("move its folder backup elsewhere");
+        assertThat(room().recoveryWarning()).get().asString().contains("until you enlarge the volume");
     }
 
     @Test

@@ -200,11 +200,11 @@ public final class MemberDatabase extends ZKDatabase {
             snapLog.rollLog();
         }
         boolean isTransaction = super.append(request);
+        if (isTransaction) {
+            unapplied.logged(request); // first, because a commit can fail after it has synced the log
+        }
         if (beginsFile) {
             snapLog.commit(); // only this closes the earlier files, and deleting an open file frees no space
-        }
-        if (isTransaction) {
-            unapplied.logged(request);
         }
         return isTransaction;
     }

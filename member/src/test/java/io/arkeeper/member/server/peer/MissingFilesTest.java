@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.io.Directories;
+import io.arkeeper.member.server.store.CheckedTxnSnapLog;
 import io.arkeeper.member.server.store.GuardedTxnSnapLog;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.testing.NoForeignEnsembles;
@@ -106,6 +107,35 @@ final class MissingFilesTest {
         database.commit();
 
         assertThat(log.lastSynced()).isEqualTo(1);
+    }
+
+    @Test
+    void theEndOfATermAppliesATransactionThatWasSynced_althoughTheBeginningOfItsLogFailed(@TempDir Path other)
+            throws Exception {
+        CheckedTxnSnapLog failing = new CheckedTxnSnapLog(other.toFile(), other.toFile()) {
+            @Override
+            public void commit() throws IOException {
+                super.commit();
+                throw new IOException("the index cannot be written");
+            }
+        };
+        MemberDatabase own =
+                new MemberDatabase(failing, new GuardedPeer(TestPeers.options(new NoForeignEnsembles())).parts());
+        own.loadDataBase();
+        byte[] large = new byte[1_000_000];
+
+        assertThatThrownBy(() -> {
+                    for (int zxid = 1; zxid < 100; zxid++) { // until a log is full
+                        own.append(new Request(
+                                new TxnHeader(1, 1, zxid, 0, OpCode.create),
+                                new CreateTxn("/" + zxid, large, Ids.OPEN_ACL_UNSAFE, false, zxid),
+                                null));
+                    }
+                })
+                .hasMessage("the index cannot be written");
+
+        assertThat(own.fastForwardDataBase()).isEqualTo(failing.lastSynced());
+        own.close();
     }
 
     @Test

@@ -5,15 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.database.DatabaseFacts;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class HangingStorageST {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5); // the chart's
+    private static final Duration SLOW_READING = Duration.ofSeconds(70); // Java's client repeats a request once
 
     @TempDir
     private Path root;
@@ -69,6 +73,21 @@ final class HangingStorageST {
             writes.stopAndCheck(ensemble);
         }
         assertThat(ensemble.pods().statuses()).allMatch(status -> status.restarts() == 0);
+    }
+
+    /** The state of a volume is what {@code recover} asks for first. */
+    @Test
+    @Tag("long")
+    void aMemberMayTakeLongToReadItsVolume() throws Exception {
+        String pod = ensemble.anyFollower();
+        disk.hang(ensemble.files(pod).logs());
+        CompletableFuture<HttpGet.Answer> state = CompletableFuture.supplyAsync(
+                () -> HttpGet.from(ensemble.pods().address(pod), 8081, DatabaseFacts.PATH, Duration.ofMinutes(5)));
+
+        await().during(SLOW_READING).atMost(SLOW_READING.multipliedBy(2)).until(() -> !state.isDone());
+        disk.restore();
+
+        assertThat(state.get().status()).isEqualTo(200);
     }
 
     private HttpGet.Answer get(String pod, String path, Duration timeout) {

@@ -40,7 +40,7 @@ public final class RoomForRepair {
         this.copies = new DatabaseCopies(paths);
     }
 
-    /** For a member that moves its data aside. It goes by the names and sizes of the files, because a response has 30 s. */
+    /** For a member that moves its data aside. It goes by the names and sizes of the files, because reading them can take minutes. */
     public RepairRoom foresee() throws IOException {
         Optional<Named> base = newestSnapshot();
         return foresee(base, oldFilesIfTight(base), false);

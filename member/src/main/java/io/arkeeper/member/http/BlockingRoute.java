@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BlockingRoute {
 
-    private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(20); // below the time limit of a response
+    private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(20);
     private static final int THREADS = 2; // so that a flood leaves the CPUs to the server
 
     private final Semaphore places = new Semaphore(THREADS, true);

@@ -11,7 +11,7 @@ public final class HttpLimits {
     private static final Map<String, String> PROPERTIES = Map.of(
             "sun.net.httpserver.nodelay", "true", // otherwise a kept-alive probe waits 40 ms
             "sun.net.httpserver.maxReqTime", "5", // seconds for a whole request, byte by byte or not
-            "sun.net.httpserver.maxRspTime", "30", // seconds
+            "sun.net.httpserver.maxRspTime", "1800", // seconds, which include the reading of a whole volume
             "sun.net.httpserver.idleInterval", "10", // seconds, also of a connection that has asked nothing yet
             "sun.net.httpserver.maxIdleConnections", "64",
             "sun.net.httpserver.maxReqHeaders", "64",

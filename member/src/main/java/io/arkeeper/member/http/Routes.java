@@ -16,6 +16,7 @@ import io.arkeeper.member.tls.TlsProtocol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +41,7 @@ final class Routes implements HttpHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
 
     private static final int LONGEST_BODY = 1024; // bytes, unless the path has its own limit
+    private static final TimeLimit TO_SEND = new TimeLimit(Duration.ofSeconds(30));
 
     /** Answers a request; the argument is its body as text. */
     interface Handler {
@@ -235,10 +237,13 @@ final class Routes implements HttpHandler, AutoCloseable {
             }
             byte[] body = answer.body().getBytes(UTF_8);
             boolean head = exchange.getRequestMethod().equals("HEAD");
-            exchange.sendResponseHeaders(answer.status(), head || body.length == 0 ? -1 : body.length);
-            if (!head) {
-                exchange.getResponseBody().write(body);
-            }
+            TO_SEND.run(() -> {
+                exchange.sendResponseHeaders(answer.status(), head || body.length == 0 ? -1 : body.length);
+                if (!head) {
+                    exchange.getResponseBody().write(body);
+                }
+                exchange.close(); // which flushes
+            });
         }
     }
 

@@ -135,6 +135,36 @@ final class DeletedFilesST {
     }
 
     @Test
+    void followersThatFailTogetherDoNotCountOnEachOther() throws Exception {
+        FailingDisk disk = FailingDisk.compiledIn(root.resolve("disk"));
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 3, disk.values())) {
+            String leader = ensemble.leader();
+            List<String> followers =
+                    ensemble.names().stream().filter(pod -> !pod.equals(leader)).toList();
+            try (ZooKeeper client = TestEnsemble.connect(ensemble.clientsOf(leader))) {
+                Children.create(client, "/app", 30);
+                for (String pod : followers) {
+                    disk.failWrites(ensemble.files(pod).snapshots());
+                    delete(ensemble.files(pod).snapshots(), "snapshot.");
+                }
+                for (String pod : followers) {
+                    disk.failWrites(ensemble.files(pod).logs());
+                }
+                client.setData("/app", new byte[1], -1, (_, _, _, _) -> {}, null);
+                followers.forEach(pod -> ensemble.awaitReason(pod, "stays until it can write a snapshot"));
+
+                disk.restore();
+            }
+
+            ensemble.pods().await("the followers start again", TestEnsemble.DEADLINE, all -> all.stream()
+                    .filter(status -> followers.contains(status.pod()))
+                    .allMatch(status -> status.restarts() > 0));
+            ensemble.awaitReady();
+            assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
+        }
+    }
+
+    @Test
     void aMemberSavesItsTreeAlthoughItsNextLogCouldNotBegin() throws Exception {
         FailingDisk disk = FailingDisk.compiledIn(root.resolve("disk"));
         try (TestEnsemble ensemble =

@@ -59,10 +59,16 @@ public final class MissingFileCheck implements AutoCloseable {
      * could refill the member, or a stop is asked for.
      */
     public void beforeExit(LiveDatabase ended) {
+        boolean othersServed = false;
         while (!check(ended)
                 && !context.stop().isGiven()
-                && repair.isSafe(ended).yes()
-                && !resync.ask().afterDamage().yes()) {
+                && repair.isSafe(ended).yes()) {
+            boolean othersServe = resync.ask().afterDamage().yes();
+            if (othersServed && othersServe) {
+                return; // only the second time, because a member that has failed in the same moment still says that it
+                // serves
+            }
+            othersServed = othersServe;
             String why = "its server has ended, and it stays until it can write a snapshot, because files are missing"
                     + " and its memory may have the only copy of the data; free or repair its volume";
             context.status()

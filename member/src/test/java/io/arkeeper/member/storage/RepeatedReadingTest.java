@@ -136,7 +136,7 @@ final class RepeatedReadingTest {
 
         for (int i = 0; i < 3; i++) {
             assertThat(reading.look()).isEmpty();
-            nanos += Duration.ofSeconds(120).toNanos();
+            nanos += Duration.ofMinutes(2).toNanos();
         }
 
         assertThat(index).isSymbolicLink();

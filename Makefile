@@ -101,7 +101,7 @@ bench-storage: ## Measure a start with 10^6 znodes and the pause of writes durin
 bench-healing: ## Count what becomes of 100 faults in the files of one server, beside plain ZooKeeper
 	@scripts/bench healing
 
-bench-checks: ## Measure what the comparison of trees and the daily reading cost, beside the previous release
+bench-checks: ## Measure what the daily reading of the files costs
 	@scripts/bench checks
 
 bench-adopt: ## Measure the gap, time and memory of `adopt`, up to 10^6 znodes

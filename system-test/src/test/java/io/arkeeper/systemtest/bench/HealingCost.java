@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Measures writes while members compare their trees and read their files, beside the previous release, which does neither. Two
- * equal ensembles can differ by as much as that costs, so each run starts new ones.
+ * Measures writes while members read their files for the daily check, beside members that do not. Two equal ensembles can differ
+ * by as much as that costs, so each run starts new ones.
  */
 record HealingCost(Path home, Path work) {
 
@@ -26,8 +26,7 @@ record HealingCost(Path home, Path work) {
     private static final Workload WRITES = Workload.WRITES.from(21, 20); // as many sessions at each member
 
     private enum Side {
-        RELEASED,
-        COMPARING,
+        BETWEEN_CHECKS,
         READING
     }
 
@@ -37,21 +36,14 @@ record HealingCost(Path home, Path work) {
         for (int run = 0; run < runs; run++) {
             all.add(run(random));
         }
-        return """
-                Writes of 1 KiB saturate the CPUs. The ratios to version %s, which has no healing, are means of %d runs of paired turns, with
-                their standard error.
-
-                | | writes a second |
-                |---|---|
-                | members compare their trees | %s |
-                | all three also read their files, as each does once a day | %s |
-                """.formatted(PreviousRelease.VERSION, runs, ratio(all, Side.COMPARING), ratio(all, Side.READING));
-    }
-
-    private static String ratio(List<Map<Side, List<Round>>> runs, Side side) {
-        Figures ratios = Figures.of(runs, run -> Figures.paired(run.get(side), run.get(Side.RELEASED), Round::perSecond)
-                .median());
-        return String.format(Locale.ROOT, "%.3f ± %.3f", ratios.mean(), ratios.standardError());
+        Figures ratios = Figures.of(
+                all, run -> Figures.paired(run.get(Side.READING), run.get(Side.BETWEEN_CHECKS), Round::perSecond)
+                        .median());
+        return String.format(Locale.ROOT, """
+                Writes of 1 KiB saturate the CPUs. While all three members read their files, as each does once a day, they write
+                %.3f ± %.3f times as much as members between two checks. That is the mean of %d runs of paired turns, with its
+                standard error.
+                """, ratios.mean(), ratios.standardError(), runs);
     }
 
     /** An ensemble is frozen outside its turn, because its reading would slow the others down too. */
@@ -87,7 +79,7 @@ record HealingCost(Path home, Path work) {
         return new Ensemble(
                 Contender.ARKEEPER,
                 new Ensemble.Setup(
-                        side == Side.RELEASED ? PreviousRelease.member() : home,
+                        home,
                         "512m",
                         false,
                         Map.of(),

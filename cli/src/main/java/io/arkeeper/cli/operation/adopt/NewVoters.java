@@ -56,10 +56,8 @@ final class NewVoters {
                         pod, state.reports().get(pod).controlPort().orElseThrow(), path, JsonText.of(order)));
         answers.forEach((pod, answer) -> {
             if (answer.status() == NEVER) {
-                CommandFailure failure = new CommandFailure(
+                throw new CommandFailure(
                         ExitCode.BAD_INPUT, pod + ": " + answer.body().strip());
-                // A member refuses an order in plain text, without a field for the remedy.
-                throw answer.body().contains("--abort") ? failure.namingWayBack() : failure;
             }
         });
         return pods.stream().filter(pod -> answers.get(pod).isSuccess()).toList();

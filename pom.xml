@@ -631,7 +631,7 @@
                             <groupId>org.apache.maven.plugins</groupId>
                             <artifactId>maven-surefire-plugin</artifactId>
                             <configuration>
-                                <test>${test}, !*IT, !*ST</test>
+                                <test>${test}, !*IT, !*IT$*, !*ST, !*ST$*</test>
                             </configuration>
                         </plugin>
                         <plugin>

@@ -34,8 +34,12 @@ final class QuickStartIT {
 
     private static final ManualPage PAGE = ManualPage.of("quick-start.md");
     private static final String REGISTRY = "registry.example.com";
+    private static final String DELETE_ONE = "kubectl delete pod myzk-zookeeper-";
     private static final String END_WATCH = "kubectl delete pod modes --now";
+    private static final String LEADER = "Mode: leader";
+    private static final String FOLLOWER = "Mode: follower";
     private static final Pattern MODE = Pattern.compile("(?m)^(zk-\\d) ?(.*)\n");
+    private static final Pattern SMALLER = Pattern.compile("\\| add `(--set (?:antiAffinity|heap)=[^`]*)`");
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
     /** The defaults in the first tables of that chart's README, except the pull policy and the name of a storage class. */
@@ -89,7 +93,10 @@ final class QuickStartIT {
                     .redirectOutput(modes.toFile())
                     .start();
             try {
-                awaitOneLeader(modes);
+                String leader = awaitOneLeader(modes);
+                assertThat(PAGE.text()).contains("`" + DELETE_ONE + "2`");
+                type(DELETE_ONE + leader.substring("zk-".length()));
+                await().atMost(TIMEOUT).until(() -> !awaitOneLeader(modes).equals(leader));
                 Map<String, String> before = namespace.pods("myzk");
 
                 assertThat(type(PAGE.script("delete")).lines()).contains("bar");
@@ -105,6 +112,28 @@ final class QuickStartIT {
                 secondTerminal.descendants().forEach(ProcessHandle::destroy);
                 secondTerminal.destroy();
             }
+
+            type(PAGE.script("remove"));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(type("kubectl get all,pvc,pdb -o name"))
+                    .isEmpty());
+        }
+    }
+
+    @Test
+    void theValuesForFewAndSmallNodesInstall() throws Exception {
+        try (Namespace namespace = Cluster.require().namespace("small")) {
+            getTheImageToTheNodes(namespace);
+            List<String> options = SMALLER.matcher(PAGE.text())
+                    .results()
+                    .map(row -> row.group(1))
+                    .toList();
+            assertThat(options).hasSize(2);
+
+            assertThat(type(install().replace("--wait", "--wait " + String.join(" ", options))))
+                    .doesNotContain("WARNING: resources")
+                    .containsSubsequence("Created /foo", "\nbar\n");
+            assertThat(namespace.field("pod/myzk-zookeeper-0", ".spec.containers[0]['args','resources']"))
+                    .contains("\"-Xmx256M\"", "\"memory\":\"512Mi\"");
         }
     }
 
@@ -189,17 +218,17 @@ final class QuickStartIT {
         return Cluster.variable(name).orElseThrow(() -> Cluster.skip(name + " is not set"));
     }
 
-    /** Only the lines that are printed from now on count, and the last one of each member. */
-    private static void awaitOneLeader(Path output) throws IOException {
+    /** Returns the leader. Only the lines that are printed from now on count, and the last one of each member. */
+    private static String awaitOneLeader(Path output) throws IOException {
         int earlier = Files.readString(output).length();
+        Map<String, String> modes = new TreeMap<>();
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
             String printed = Files.readString(output).substring(earlier);
-            Map<String, String> modes = new TreeMap<>();
             MODE.matcher(printed).results().forEach(line -> modes.put(line.group(1), line.group(2)));
-            assertThat(modes.values())
-                    .as(printed)
-                    .containsExactlyInAnyOrder("Mode: leader", "Mode: follower", "Mode: follower");
+            assertThat(modes.values()).as(printed).containsExactlyInAnyOrder(LEADER, FOLLOWER, FOLLOWER);
         });
+        modes.values().removeIf(FOLLOWER::equals);
+        return modes.keySet().iterator().next();
     }
 
     private String type(String commands) {

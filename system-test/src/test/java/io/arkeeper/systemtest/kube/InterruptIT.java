@@ -51,6 +51,10 @@ final class InterruptIT {
             killWhileHelmIs("uninstalling", arkeeper, "uninstall");
             assertStatusTells(arkeeper, "Its removal started at .* and has not finished");
             killOnceTold("stopping", arkeeper, "uninstall");
+            // A pod that stops still uses its claim.
+            await().atMost(DEADLINE)
+                    .pollInterval(POLL)
+                    .until(() -> namespace.pods(RELEASE).isEmpty());
             assertStatusTells(arkeeper, "Volume claims of an earlier release exist");
             assertGoesOn(arkeeper, "Its data is kept in datadir-" + POD + "0", "uninstall");
 

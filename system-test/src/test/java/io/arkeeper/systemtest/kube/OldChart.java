@@ -62,7 +62,7 @@ enum OldChart {
             Awaitility.await()
                     .atMost(Duration.ofMinutes(4))
                     .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> srvr(namespace, server).contains("Mode:"));
+                    .until(() -> srvr(namespace, server), answer -> answer.contains("Mode:"));
         }
     }
 
@@ -77,7 +77,7 @@ enum OldChart {
                         "--",
                         "sh",
                         "-c",
-                        "echo srvr | nc 127.0.0.1 2181")
+                        "echo srvr | nc -w 5 127.0.0.1 2181")
                 .output();
     }
 

@@ -12,8 +12,11 @@ import java.util.stream.Stream;
 /** What the image of a release must have: Debian's current security updates, and no more than its usual size. */
 public final class ReleaseCheck {
 
-    /** Compressed, for each platform, without the layers of a given base image. The image for amd64 has 49 MiB. */
-    static final long MAX_BYTES = 50L << 20;
+    /**
+     * Compressed, for each platform, without the layers of a given base image. The image for amd64 has 50 MiB. The rest is room for
+     * Debian's updates and Java's start-up cache, which differ between builds of the same commit.
+     */
+    static final long MAX_BYTES = 55L << 20;
 
     private ReleaseCheck() {}
 

@@ -43,7 +43,7 @@ final class ReleaseCheckTest {
         assertThatThrownBy(() -> ReleaseCheck.require(images, NOW))
                 .isInstanceOf(BundleFailure.class)
                 .hasMessageContainingAll(
-                        "linux/amd64 has 52428801 compressed bytes (base 1, java 52428800), expected at most 52428800",
+                        "linux/amd64 has 57671681 compressed bytes (base 1, java 57671680), expected at most 57671680",
                         "linux/arm64 lacks Debian's security updates");
     }
 

@@ -14,7 +14,7 @@ public final class ReleaseCheck {
 
     /**
      * Compressed, for each platform, without the layers of a given base image. The image for amd64 has 50 MiB. The rest is room for
-     * Debian's updates and Java's start-up cache, which differ between builds of the same commit.
+     * Debian's updates, which a later build of the same commit contains.
      */
     static final long MAX_BYTES = 55L << 20;
 

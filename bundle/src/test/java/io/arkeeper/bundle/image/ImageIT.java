@@ -77,7 +77,7 @@ class ImageIT {
     @Test
     void itIsNamedAsTheChartSaysAndSmallEnough() {
         assertThat(image.name().familiar()).matches("arkeeper/zookeeper:[0-9.]+-[0-9.]+");
-        assertThat(image.images().getFirst().compressedBytes()).isLessThan(ReleaseCheck.MAX_BYTES);
+        assertThat(image.images().getFirst().compressedBytes()).isLessThan(50L << 20);
         assertThat(image.images().getFirst().layers())
                 .extracting(Layer::name)
                 .containsExactly("base", "java", "zookeeper", "member", "aot");

@@ -100,7 +100,7 @@ final class DockerIT {
     void dockerLoadsTheFirstPlatformOfABundle(@TempDir Path folder) throws IOException {
         run("docker load -i " + SampleBundle.in(folder).signed("arkeeper.ark"));
 
-        assertThat(run("docker image inspect -f {{.Architecture}} " + RELEASE_NAME))
+        assertThat(run("docker image inspect -f {{.Architecture}} arkeeper/zookeeper:3.10.0-1.2.3"))
                 .isEqualTo("amd64\n");
     }
 

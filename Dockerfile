@@ -6,6 +6,8 @@ ARG BASE=debian:trixie
 FROM ${BASE} AS build
 RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
     ca-certificates jq maven openjdk-25-jdk-headless
+COPY scripts/fetch-maven /
+RUN bin=$(/fetch-maven /opt) && ln -s "$bin/mvn" /usr/local/bin
 COPY . /checkout
 RUN /checkout/arkeeper image build --platform "linux/$(dpkg --print-architecture)" --output /image.tar
 RUN mkdir /layout /files && tar -xf /image.tar -C /layout \

@@ -51,37 +51,37 @@
         <test.java/>
 
         <version.zookeeper>3.10.0</version.zookeeper>
-        <version.slf4j>2.0.17</version.slf4j>
+        <version.slf4j>2.0.20</version.slf4j>
         <version.logback>1.6.10</version.logback>
-        <version.jackson-jr>2.22.4</version.jackson-jr>
-        <version.dropwizard-metrics>4.1.12.1</version.dropwizard-metrics>
+        <version.jackson-jr>2.23.1</version.jackson-jr>
+        <version.dropwizard-metrics>4.2.40</version.dropwizard-metrics>
         <version.netty-of-zookeeper>4.1.142.Final</version.netty-of-zookeeper>
-        <version.servlet-api>6.0.0</version.servlet-api>
+        <version.servlet-api>6.1.0</version.servlet-api>
         <version.commons-cli>1.5.0</version.commons-cli>
-        <version.snappy>1.1.10.12</version.snappy>
-        <version.httpcore>5.4.4</version.httpcore>
+        <version.snappy>1.1.10.13</version.snappy>
+        <version.httpcore>5.5.1</version.httpcore>
         <version.commons-compress>1.28.0</version.commons-compress>
-        <version.maven-artifact>3.9.16</version.maven-artifact>
-        <version.xz>1.10</version.xz>
+        <version.maven-artifact>3.10.3</version.maven-artifact>
+        <version.xz>1.13</version.xz>
         <version.bouncycastle>1.87</version.bouncycastle>
         <version.jline-of-zookeeper>3.30.17</version.jline-of-zookeeper>
         <version.fabric8>8.0.0</version.fabric8>
-        <version.jackson-of-fabric8>3.2.4</version.jackson-of-fabric8>
+        <version.jackson-of-fabric8>3.3.1</version.jackson-of-fabric8>
         <version.helm-java>0.0.21</version.helm-java>
         <version.htm>3.1.1</version.htm>
         <version.codemirror>5.65.21</version.codemirror>
         <version.uplot>1.6.30</version.uplot>
         <version.picocli>4.7.7</version.picocli>
-        <version.snakeyaml-engine>3.0.1</version.snakeyaml-engine>
+        <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
         <version.junit>6.1.3</version.junit>
         <version.assertj>3.27.7</version.assertj>
-        <version.awaitility>4.3.0</version.awaitility>
-        <version.archunit>1.5.0</version.archunit>
+        <version.awaitility>4.4.1</version.awaitility>
+        <version.archunit>1.5.1</version.archunit>
         <version.curator>5.9.0</version.curator>
-        <version.cyclonedx-core>10.2.1</version.cyclonedx-core>
-        <version.client-java>27.0.0</version.client-java>
-        <version.snakeyaml>2.5</version.snakeyaml>
-        <version.error-prone>2.52.0</version.error-prone>
+        <version.cyclonedx-core>13.5.0</version.cyclonedx-core>
+        <version.client-java>27.0.1</version.client-java>
+        <version.snakeyaml>2.7</version.snakeyaml>
+        <version.error-prone>2.54.0</version.error-prone>
         <version.nullaway>0.14.4</version.nullaway>
         <version.jspecify>1.0.1</version.jspecify>
         <version.palantir-java-format>2.82.0</version.palantir-java-format>
@@ -364,27 +364,27 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-site-plugin</artifactId>
-                    <version>3.21.0</version>
+                    <version>3.22.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-resources-plugin</artifactId>
-                    <version>3.3.1</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                                         <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.4.2</version>
+                    <version>3.5.1</version>
                     <configuration>
                         <archive>
                             <!-- A layer of the image compresses all classes together, which saves a quarter. -->
@@ -396,12 +396,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>3.9.0</version>
+                    <version>3.11.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.14.1</version>
+                    <version>3.16.0</version>
                     <configuration>
                         <compilerArgs>
                             <arg>-Xlint:all,-processing,-serial,-options,-classfile,-try</arg>
@@ -412,7 +412,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.4</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <argLine>${test.flags} ${test.compiler}</argLine>
                         <trimStackTrace>false</trimStackTrace>
@@ -436,7 +436,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-failsafe-plugin</artifactId>
-                    <version>3.5.4</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <argLine>${test.flags} ${test.compiler}</argLine>
                         <trimStackTrace>false</trimStackTrace>
@@ -501,12 +501,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-enforcer-plugin</artifactId>
-                    <version>3.6.2</version>
+                    <version>3.8.0</version>
                 </plugin>
                 <plugin>
                     <groupId>com.diffplug.spotless</groupId>
                     <artifactId>spotless-maven-plugin</artifactId>
-                    <version>3.11.0</version>
+                    <version>3.12.0</version>
                     <configuration>
                         <java>
                             <palantirJavaFormat>
@@ -547,6 +547,10 @@
                                     <version>[25,)</version>
                                     <message>Arkeeper is built with JDK 25 or newer: set JAVA_HOME to one (Debian: openjdk-25-jdk, or Temurin 25).</message>
                                 </requireJavaVersion>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                    <message>Arkeeper is built with Maven 3.10 or newer, and this is ${maven.version}. scripts/fetch-maven FOLDER gets it with this Maven, and prints the folder to put first on the PATH.</message>
+                                </requireMavenVersion>
                                 <requirePluginVersions>
                                     <message>Every plugin version is pinned in the root POM.</message>
                                     <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>

@@ -34,7 +34,7 @@
                  for linux/amd64 only, where the command runs; the one for all has 7 MB. -->
             <groupId>com.github.luben</groupId>
             <artifactId>zstd-jni</artifactId>
-            <version>1.5.7-28</version>
+            <version>1.6.0-3</version>
             <classifier>linux_amd64</classifier>
         </dependency>
         <dependency>

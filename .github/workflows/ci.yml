@@ -26,6 +26,7 @@ jobs:
         with: {persist-credentials: false}
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - run: scripts/fetch-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
       - run: .ci/beside-ensemble make test
 
   check:
@@ -38,8 +39,9 @@ jobs:
         with: {persist-credentials: false}
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - run: scripts/fetch-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
-        with: {node-version: "22"}
+        with: {node-version: "26"}
       - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
         with: {init-shell: none}
       - run: make build check
@@ -74,8 +76,9 @@ jobs:
         with: {persist-credentials: false, fetch-depth: 0} # the tests of upgrades build earlier releases
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with: {distribution: temurin, java-version: "25"}
+      - run: scripts/fetch-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
-        with: {node-version: "22"}
+        with: {node-version: "26"}
       - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
         with: {init-shell: none}
       - run: ${{ matrix.command }}

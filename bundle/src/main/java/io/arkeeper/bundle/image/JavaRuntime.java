@@ -48,7 +48,7 @@ final class JavaRuntime {
             "jdk.security.jgss",
             "jdk.unsupported"); // netty's Unsafe
 
-    private static final String LAYOUT = "3"; // increment it when the same inputs give another layer
+    private static final String LAYOUT = "4"; // increment it when the same inputs give another layer
 
     /** The package with the JDK's modules. */
     static final String DEBIAN_JDK = "openjdk-" + Jlink.FEATURE + "-jdk-headless";
@@ -101,6 +101,8 @@ final class JavaRuntime {
                     ? Optional.of(modules(debianJdk.get(), processor, Files.createDirectory(work.resolve("modules"))))
                     : Optional.empty();
             jlink.link(MODULES, modules, linked);
+            // Only another JDK needs it, to read this runtime's classes.
+            Files.deleteIfExists(linked.resolve("lib/jrt-fs.jar"));
             FileTree tree = new FileTree().copyOf(linked, HOME);
             for (Map.Entry<String, FileTree.Node> node : tree.nodes().entrySet()) {
                 if (node.getValue() instanceof FileTree.Node.RegularFile file) {

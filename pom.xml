@@ -84,7 +84,7 @@
         <version.error-prone>2.54.0</version.error-prone>
         <version.nullaway>0.14.4</version.nullaway>
         <version.jspecify>1.0.1</version.jspecify>
-        <version.palantir-java-format>2.82.0</version.palantir-java-format>
+        <version.palantir-java-format>2.103.0</version.palantir-java-format>
     </properties>
 
     <dependencyManagement>

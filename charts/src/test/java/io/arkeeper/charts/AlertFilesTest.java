@@ -52,8 +52,9 @@ class AlertFilesTest {
 
         assertThat(SECTION.matcher(page).results().map(section -> section.group(1)))
                 .containsExactlyElementsOf(alerts.keySet());
-        assertThat(Stream.of(page.split("\n## ")).skip(1)).allSatisfy(section -> assertThat(section)
-                .containsPattern("\\* \\S.+\n\n" + Pattern.quote(fix) + " \\S"));
+        assertThat(Stream.of(page.split("\n## ")).skip(1))
+                .allSatisfy(
+                        section -> assertThat(section).containsPattern("\\* \\S.+\n\n" + Pattern.quote(fix) + " \\S"));
         compare(file, SECTION.matcher(page).replaceAll(section -> {
             JsonObject rule = alerts.get(section.group(1));
             String severity = rule.getAsJsonObject("labels").get("severity").getAsString();

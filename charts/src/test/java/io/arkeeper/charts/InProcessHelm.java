@@ -40,13 +40,15 @@ final class InProcessHelm implements Helm {
     }
 
     private static String render(String kubernetes, Release release) throws RefusedByHelm {
-        return call(release, values -> helm(release)
-                .template()
-                .withName(release.name())
-                .withNamespace(release.namespace())
-                .withKubeVersion(kubernetes)
-                .withValuesFile(values)
-                .call());
+        return call(
+                release,
+                values -> helm(release)
+                        .template()
+                        .withName(release.name())
+                        .withNamespace(release.namespace())
+                        .withKubeVersion(kubernetes)
+                        .withValuesFile(values)
+                        .call());
     }
 
     @Override
@@ -56,17 +58,19 @@ final class InProcessHelm implements Helm {
     }
 
     private static String dryRun(Release release) throws RefusedByHelm {
-        return call(release, values -> helm(release)
-                .install()
-                .withName(release.name())
-                .withNamespace(release.namespace())
-                .withValuesFile(values)
-                .withKubeVersion(KUBERNETES)
-                .clientOnly()
-                .withDryRunOption(DryRun.CLIENT)
-                .dryRun()
-                .call()
-                .getOutput());
+        return call(
+                release,
+                values -> helm(release)
+                        .install()
+                        .withName(release.name())
+                        .withNamespace(release.namespace())
+                        .withValuesFile(values)
+                        .withKubeVersion(KUBERNETES)
+                        .clientOnly()
+                        .withDryRunOption(DryRun.CLIENT)
+                        .dryRun()
+                        .call()
+                        .getOutput());
     }
 
     @Override

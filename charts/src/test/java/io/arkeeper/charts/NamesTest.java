@@ -61,9 +61,11 @@ class NamesTest {
 
     @Test
     void namespace_isThatOfTheRelease() throws Exception {
-        assertThat(HELM.render(MYZK.in("7")).objects().values()).allSatisfy(object -> assertThat(
-                        object.getAsJsonObject("metadata").get("namespace").getAsString())
-                .isEqualTo("7"));
+        assertThat(HELM.render(MYZK.in("7")).objects().values())
+                .allSatisfy(object -> assertThat(object.getAsJsonObject("metadata")
+                                .get("namespace")
+                                .getAsString())
+                        .isEqualTo("7"));
     }
 
     @Test

@@ -31,9 +31,10 @@ class ReadmeTest {
                         Pattern.compile("`([\\w.]+): ([^`]+)`").matcher(row).results())
                 .toList();
 
-        assertThat(shown).hasSize(22).allSatisfy(value -> assertThat(defaultOf(value.group(1)))
-                .as(value.group(1))
-                .isEqualTo(value.group(2)));
+        assertThat(shown)
+                .hasSize(22)
+                .allSatisfy(value ->
+                        assertThat(defaultOf(value.group(1))).as(value.group(1)).isEqualTo(value.group(2)));
     }
 
     @ParameterizedTest
@@ -69,8 +70,9 @@ class ReadmeTest {
 
     @Test
     void pagesOfTheManualThatItNames_exist() throws IOException {
-        assertThat(found("(docs/[\\w/-]+[.]md)")).isNotEmpty().allSatisfy(page -> assertThat(Path.of("..", page))
-                .isRegularFile());
+        assertThat(found("(docs/[\\w/-]+[.]md)"))
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(Path.of("..", page)).isRegularFile());
     }
 
     @Test

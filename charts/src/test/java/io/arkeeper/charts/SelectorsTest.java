@@ -119,10 +119,15 @@ class SelectorsTest {
 
     @Test
     void selectors_doNotDependOnTheChartsVersion() {
-        assertThat(votersSelectors()).allMatch(selector -> selector.keySet()
-                .equals(Set.of("app.kubernetes.io/name", "app.kubernetes.io/instance", "app.kubernetes.io/component")));
-        assertThat(membersSelectors()).allMatch(selector -> selector.keySet()
-                .equals(Set.of("app.kubernetes.io/name", "app.kubernetes.io/instance", "app")));
+        assertThat(votersSelectors())
+                .allMatch(selector -> selector.keySet()
+                        .equals(Set.of(
+                                "app.kubernetes.io/name",
+                                "app.kubernetes.io/instance",
+                                "app.kubernetes.io/component")));
+        assertThat(membersSelectors())
+                .allMatch(selector -> selector.keySet()
+                        .equals(Set.of("app.kubernetes.io/name", "app.kubernetes.io/instance", "app")));
     }
 
     private JsonObject podLabels() {

@@ -78,7 +78,9 @@ class StabilityTest {
     @Test
     void aNewVersionOfTheChartWithTheSameImage_changesOnlyLabelsOfTheObjectsThemselves() throws Exception {
         Path next = ChartCopy.withFile(
-                directory, "Chart.yaml", chart -> chart.replace("version: " + Checkout.version(), "version: 99.0.0+b")
+                directory,
+                "Chart.yaml",
+                chart -> chart.replace("version: " + Checkout.version(), "version: 99.0.0+b")
                         .replace("appVersion: 3.10.0", "appVersion: 3.10.9"));
 
         List<String> differences = HELM.render(MYZK)

@@ -119,11 +119,12 @@ final class Upgrades {
     private JsonObject withLists() {
         JsonObject all = objects.deepCopy();
         all.add("StatefulSet/", Yaml.document("items: []"));
-        objects.asMap().forEach((key, object) -> all.asMap()
-                .computeIfAbsent(key.replaceFirst("/.*", "/"), kind -> Yaml.document("items: []"))
-                .getAsJsonObject()
-                .getAsJsonArray("items")
-                .add(object));
+        objects.asMap()
+                .forEach((key, object) -> all.asMap()
+                        .computeIfAbsent(key.replaceFirst("/.*", "/"), kind -> Yaml.document("items: []"))
+                        .getAsJsonObject()
+                        .getAsJsonArray("items")
+                        .add(object));
         return all;
     }
 

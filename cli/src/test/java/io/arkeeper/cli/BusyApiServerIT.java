@@ -183,8 +183,11 @@ final class BusyApiServerIT {
         Set<String> seen = ConcurrentHashMap.newKeySet();
         List<Run> runs = new ArrayList<>();
 
-        runs.add(run(change.line, cluster, request -> Optional.of(fault)
-                .filter(_ -> request.isOfHelm() && noteIn(seen, request).equals(failing))));
+        runs.add(run(
+                change.line,
+                cluster,
+                request -> Optional.of(fault)
+                        .filter(_ -> request.isOfHelm() && noteIn(seen, request).equals(failing))));
         if (runs.getFirst().exitCode() == ExitCode.CLUSTER_FAILED) {
             runs.add(run(change.line, cluster, _ -> Optional.empty()));
         }
@@ -220,9 +223,10 @@ final class BusyApiServerIT {
         StandInCluster cluster = rehearsed(Change.SWITCH).before().copy();
         List<String> before = cluster.removed();
 
-        Run refused = run(Change.SWITCH.line, cluster, request -> unreadable(pods)
-                .apply(request)
-                .filter(_ -> isSwitching(cluster)));
+        Run refused = run(
+                Change.SWITCH.line,
+                cluster,
+                request -> unreadable(pods).apply(request).filter(_ -> isSwitching(cluster)));
 
         assertThat(refused.exitCode()).as(refused.toString()).isEqualTo(ExitCode.NOT_RUNNING);
         assertThat(refused.err()).contains(" cannot be read (", "run the same command again");
@@ -236,8 +240,11 @@ final class BusyApiServerIT {
     @Test
     void aSwitchThatHasStoppedTheOldFollowersGoesOn_althoughTheLeaderCannotBeRead() throws IOException {
         StandInCluster cluster = rehearsed(Change.SWITCH).before().copy();
-        Run interrupted = run(Change.SWITCH.line + " --timeout 1", cluster, request -> Optional.of(Fault.UNAVAILABLE)
-                .filter(_ -> cluster.removed().contains("old-1")));
+        Run interrupted = run(
+                Change.SWITCH.line + " --timeout 1",
+                cluster,
+                request -> Optional.of(Fault.UNAVAILABLE)
+                        .filter(_ -> cluster.removed().contains("old-1")));
         assertThat(cluster.removed()).as(interrupted.toString()).containsExactly("old-0", "old-1");
 
         Run run = run(Change.SWITCH.line, cluster, unreadable("old-2"));
@@ -322,17 +329,16 @@ final class BusyApiServerIT {
     }
 
     private static StandInCluster before(Change change) throws IOException {
-        StandInCluster cluster =
-                switch (change) {
-                    case INSTALLATION -> new StandInCluster();
-                    case FOLLOWING, VOLUMES, COPIES -> withOldServers();
-                    case PASSWORD -> rehearsed(Change.APPLICATION).after().copy();
-                    case NEW_PASSWORD -> rehearsed(Change.PASSWORD).after().copy();
-                    case OLD_PASSWORDS -> rehearsed(Change.NEW_PASSWORD).after().copy();
-                    case RECOVERY -> rehearsed(Change.SCALE).after().copy();
-                    case SWITCH, ABORT -> rehearsed(Change.FOLLOWING).after().copy();
-                    default -> rehearsed(Change.INSTALLATION).after().copy();
-                };
+        StandInCluster cluster = switch (change) {
+            case INSTALLATION -> new StandInCluster();
+            case FOLLOWING, VOLUMES, COPIES -> withOldServers();
+            case PASSWORD -> rehearsed(Change.APPLICATION).after().copy();
+            case NEW_PASSWORD -> rehearsed(Change.PASSWORD).after().copy();
+            case OLD_PASSWORDS -> rehearsed(Change.NEW_PASSWORD).after().copy();
+            case RECOVERY -> rehearsed(Change.SCALE).after().copy();
+            case SWITCH, ABORT -> rehearsed(Change.FOLLOWING).after().copy();
+            default -> rehearsed(Change.INSTALLATION).after().copy();
+        };
         if (change == Change.REPLACEMENT) {
             cluster.node(1, "Unknown");
         } else if (change == Change.RECOVERY) {

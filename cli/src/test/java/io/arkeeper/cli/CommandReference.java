@@ -48,9 +48,11 @@ final class CommandReference {
                 .section("## Exit codes of a command").rows().stream()
                         .collect(Collectors.toMap(row -> row.get(0), row -> row.get(1)));
         for (String name : names(page)) {
-            rows(commands.get(name)).values().forEach(row -> commandsByRow
-                    .computeIfAbsent(row, first -> new ArrayList<>())
-                    .add(name));
+            rows(commands.get(name))
+                    .values()
+                    .forEach(row -> commandsByRow
+                            .computeIfAbsent(row, first -> new ArrayList<>())
+                            .add(name));
         }
     }
 

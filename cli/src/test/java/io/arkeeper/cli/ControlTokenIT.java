@@ -97,8 +97,10 @@ final class ControlTokenIT {
     @Test
     void aTokenThatCannotBeReadIsAFailureOfThatMember_withItsReason() throws IOException {
         cluster.members().requireNewToken();
-        try (StandInServer failing = new StandInServer(cluster, request -> Optional.of(StandInServer.Fault.UNAVAILABLE)
-                        .filter(_ -> request.path().endsWith("/exec")));
+        try (StandInServer failing = new StandInServer(
+                        cluster,
+                        request -> Optional.of(StandInServer.Fault.UNAVAILABLE)
+                                .filter(_ -> request.path().endsWith("/exec")));
                 Cluster client = failing.connect(folder)) {
             assertThat(client.ask(POD, 8081, "/copies", TIMEOUT).body())
                     .startsWith("its token cannot be read: ")

@@ -149,8 +149,9 @@ final class NoListenerIT {
             Run.of(Run.withKubeconfig(folder, kubeconfig), "status");
         }
 
-        assertThat(listeners).singleElement().matches(address -> address.getAddress()
-                .isLoopbackAddress());
+        assertThat(listeners)
+                .singleElement()
+                .matches(address -> address.getAddress().isLoopbackAddress());
         assertThat(responses).containsExactly("HTTP/1.1 407 Proxy Authentication Required");
     }
 

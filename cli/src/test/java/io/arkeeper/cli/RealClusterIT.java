@@ -402,9 +402,10 @@ final class RealClusterIT {
                     .formatted(namespace, lost));
             cluster.delete("/api/v1/namespaces/%s/pods/myzk-zookeeper-%d".formatted(namespace, lost));
         }
-        Awaitility.await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
-                        run("doctor").out())
-                .contains("no leader can be elected", "arkeeper recover"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(
+                        () -> assertThat(run("doctor").out()).contains("no leader can be elected", "arkeeper recover"));
         assertThat(run("status").exitCode()).isEqualTo(ExitCode.NO_QUORUM);
 
         Run recovered = run("recover", "--yes");
@@ -427,9 +428,10 @@ final class RealClusterIT {
                 "for log in $(find /var/lib/zookeeper -name 'log.*'); do"
                         + " echo damage | dd of=$log bs=1 seek=100 conv=notrunc; done");
         cluster.delete("/api/v1/namespaces/%s/pods/myzk-zookeeper-1".formatted(namespace));
-        Awaitility.await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
-                        run("doctor").out())
-                .contains("at byte ", "arkeeper member resync myzk-zookeeper-1"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(run("doctor").out())
+                        .contains("at byte ", "arkeeper member resync myzk-zookeeper-1"));
         assertThat(run("status").exitCode()).isEqualTo(ExitCode.NO_SPARE);
 
         Run resynced = run("member", "resync", "myzk-zookeeper-1");

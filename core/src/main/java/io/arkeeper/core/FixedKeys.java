@@ -35,8 +35,9 @@ public final class FixedKeys {
 
     /** Why each key has no other value. */
     public static Map<String, String> all() {
-        return FIXED.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
-                .sentence()));
+        return FIXED.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().sentence()));
     }
 
     /** Adds all of them with their values. */

@@ -53,12 +53,11 @@ public final class OutcomeLog implements TestExecutionListener {
         if (file.isEmpty()) {
             return;
         }
-        String name =
-                switch (test.getSource().orElse(null)) {
-                    case ClassSource type -> type.getJavaClass().getSimpleName();
-                    case MethodSource method -> method.getJavaClass().getSimpleName() + "#" + method.getMethodName();
-                    case null, default -> test.getDisplayName();
-                };
+        String name = switch (test.getSource().orElse(null)) {
+            case ClassSource type -> type.getJavaClass().getSimpleName();
+            case MethodSource method -> method.getJavaClass().getSimpleName() + "#" + method.getMethodName();
+            case null, default -> test.getDisplayName();
+        };
         try {
             Files.createDirectories(file.get().getParent());
             Files.writeString(

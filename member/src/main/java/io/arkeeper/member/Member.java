@@ -152,9 +152,11 @@ public final class Member {
                         .map(ApplicationsReport::applications)
                         .orElse(List.of()),
                 kind -> ProcessContext.current().confinement().refusals().total(kind));
-        DiskMetrics.register(metrics, () -> disk.flatMap(open -> open.gauge().read())
-                .map(VolumeGauge.Reading::volumes)
-                .orElse(List.of()));
+        DiskMetrics.register(
+                metrics,
+                () -> disk.flatMap(open -> open.gauge().read())
+                        .map(VolumeGauge.Reading::volumes)
+                        .orElse(List.of()));
     }
 
     private void useNewAddress(MemberId id) {

@@ -64,8 +64,9 @@ final class ActivityIT {
             ZooKeeper lost = new ZooKeeper(member.clients(), 3000, _ -> {});
             lost.create("/lock", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             lost.getTestable().injectSessionExpiration(); // the client ends without telling the server
-            await().atMost(DEADLINE).until(() -> find(read(member).trees("ended"), "session", session(lost))
-                    .isPresent());
+            await().atMost(DEADLINE)
+                    .until(() -> find(read(member).trees("ended"), "session", session(lost))
+                            .isPresent());
 
             List<Tree> ended = read(member).trees("ended");
             assertThat(find(ended, "session", closed).orElseThrow().asMap())

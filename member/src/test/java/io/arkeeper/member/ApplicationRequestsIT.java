@@ -63,8 +63,9 @@ final class ApplicationRequestsIT extends MemberWithApplications {
         }
         declare(KAFKA, DUBBO);
         awaitZnode("/rpc");
-        await().atMost(DEADLINE).until(() -> report().logins().stream()
-                .anyMatch(login -> login.name().equals("dubbo")));
+        await().atMost(DEADLINE)
+                .until(() -> report().logins().stream()
+                        .anyMatch(login -> login.name().equals("dubbo")));
         ZooKeeper dubbo = bySasl("dubbo", PASSWORD);
 
         assertThat(dubbo.exists("/dubbo", false))

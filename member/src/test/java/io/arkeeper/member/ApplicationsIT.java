@@ -100,23 +100,27 @@ final class ApplicationsIT extends MemberWithApplications {
         assertThat(create(impostor, "/apps/solr/b", 1)).isEqualTo(Code.NOAUTH);
         assertThat(create(impostor, "/kafka/b", 1)).isEqualTo(Code.OK);
 
-        await().atMost(DEADLINE).untilAsserted(() -> assertThat(
-                        answer(ActivityApi.PATH + "?last=60000", ActivityApi.Counts.class)
+        await().atMost(DEADLINE)
+                .untilAsserted(() -> assertThat(answer(ActivityApi.PATH + "?last=60000", ActivityApi.Counts.class)
                                 .clients()
                                 .counts())
-                .map(load -> load.caller().orElseThrow())
-                .filteredOn(caller ->
-                        caller.application().isPresent() || caller.user().equals(Optional.of("solr")))
-                .extracting(Caller::user, Caller::application)
-                .containsExactlyInAnyOrder(
-                        tuple(Optional.of("a"), Optional.of("solr")), tuple(Optional.of("solr"), Optional.empty())));
+                        .map(load -> load.caller().orElseThrow())
+                        .filteredOn(caller -> caller.application().isPresent()
+                                || caller.user().equals(Optional.of("solr")))
+                        .extracting(Caller::user, Caller::application)
+                        .containsExactlyInAnyOrder(
+                                tuple(Optional.of("a"), Optional.of("solr")),
+                                tuple(Optional.of("solr"), Optional.empty())));
         assertThat(answer(ApplicationsReport.PATH, ApplicationsReport.class).applications())
                 .extracting(ApplicationsReport.State::connections)
                 .containsExactly(1L, 0L);
         assertThat(member.get(ApplicationsReport.PATH).statusCode()).isEqualTo(404);
-        assertThat(member.get("/metrics").body().lines().map(line -> line.replace("arkeeper_application_", "")
-                        .replace('"', '\'')
-                        .replaceFirst(",} (.*)\\.0$", "} $1")))
+        assertThat(member.get("/metrics")
+                        .body()
+                        .lines()
+                        .map(line -> line.replace("arkeeper_application_", "")
+                                .replace('"', '\'')
+                                .replaceFirst(",} (.*)\\.0$", "} $1")))
                 .contains(
                         "znodes{application='solr'} 1",
                         "znodes_limit{application='solr'} 5",

@@ -124,10 +124,11 @@ final class BadMaterialIT {
             String before = serial();
             for (Map.Entry<String, Put> kind : kinds().entrySet()) {
                 kind.getValue().into(secret);
-                await(kind.getKey()).atMost(DEADLINE).untilAsserted(() -> assertThat(
-                                member.control(HttpRequest.newBuilder(), "/api/v1/member")
+                await(kind.getKey())
+                        .atMost(DEADLINE)
+                        .untilAsserted(() -> assertThat(member.control(HttpRequest.newBuilder(), "/api/v1/member")
                                         .body())
-                        .contains(kind.getKey()));
+                                .contains(kind.getKey()));
                 assertThat(member.get("/metrics").body())
                         .as(kind.getKey())
                         .contains("arkeeper_tls_material_refused 1.0");

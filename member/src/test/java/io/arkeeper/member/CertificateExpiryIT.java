@@ -207,9 +207,10 @@ final class CertificateExpiryIT {
     }
 
     private static void awaitRefusal(TestMember member) {
-        await().atMost(DEADLINE).untilAsserted(() -> assertThat(tls(member).refusedClients())
-                .extracting(refused -> refused.name() + " " + refused.subject())
-                .containsExactly("127.0.0.1 CN=app"));
+        await().atMost(DEADLINE)
+                .untilAsserted(() -> assertThat(tls(member).refusedClients())
+                        .extracting(refused -> refused.name() + " " + refused.subject())
+                        .containsExactly("127.0.0.1 CN=app"));
     }
 
     private static TlsReport tls(TestMember member) throws Exception {

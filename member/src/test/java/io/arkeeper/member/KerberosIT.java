@@ -148,9 +148,10 @@ final class KerberosIT {
             }
 
             Files.writeString(mounted, "no keytab");
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.report())
-                    .contains("the new keys of Kerberos are refused, the old ones stay in use: " + mounted
-                            + " is not a keytab"));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(member.report())
+                            .contains("the new keys of Kerberos are refused, the old ones stay in use: " + mounted
+                                    + " is not a keytab"));
             try (ZooKeeper zk = open(app, "app")) {
                 assertThat(UserClients.outcome(zk)).as("%s", member.log()).isEqualTo(Code.OK);
             }
@@ -235,8 +236,11 @@ final class KerberosIT {
     void clocksThatDifferAreSaid() throws Exception {
         kdc.start(Optional.of("+1h"));
         try (MemberProcess member = start().awaitReady()) {
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.report())
-                    .contains("the clocks of this member and of the KDC differ by more than clockskew in krb5.conf"));
+            await().atMost(DEADLINE)
+                    .untilAsserted(
+                            () -> assertThat(member.report())
+                                    .contains(
+                                            "the clocks of this member and of the KDC differ by more than clockskew in krb5.conf"));
         }
     }
 
@@ -245,8 +249,9 @@ final class KerberosIT {
         kdc.keytab(SERVICE); // which gives it others
         kdc.start(Optional.empty());
         try (MemberProcess member = start().awaitReady()) {
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.report())
-                    .contains("the KDC has another key for " + SERVICE + "@" + Kdc.REALM));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(member.report())
+                            .contains("the KDC has another key for " + SERVICE + "@" + Kdc.REALM));
         }
     }
 

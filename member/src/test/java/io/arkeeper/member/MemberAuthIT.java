@@ -344,18 +344,25 @@ final class MemberAuthIT {
                 roll(running, members, "member", mode);
             }
             members.put(Map.of("member", FIRST, "next", SECOND));
-            await().atMost(DEADLINE).until(() -> running.values().stream()
-                    .allMatch(member -> member.member().auth().adopted() == 1));
+            await().atMost(DEADLINE)
+                    .until(() -> running.values().stream()
+                            .allMatch(member -> member.member().auth().adopted() == 1));
             roll(running, members, "next", Mode.REQUIRE);
             members.put(Map.of("next", SECOND));
-            await().atMost(DEADLINE).until(() -> running.values().stream()
-                    .allMatch(member -> member.member().auth().adopted() == 1));
+            await().atMost(DEADLINE)
+                    .until(() -> running.values().stream()
+                            .allMatch(member -> member.member().auth().adopted() == 1));
             members.put(Map.of("next", FIRST));
-            await().atMost(DEADLINE).until(() -> running.values().stream().allMatch(member -> member.member()
-                    .auth()
-                    .warnings()
-                    .toString()
-                    .contains("the password of next, as which this member logs in to others, has changed")));
+            await().atMost(DEADLINE)
+                    .until(
+                            () -> running.values().stream()
+                                    .allMatch(
+                                            member -> member.member()
+                                                    .auth()
+                                                    .warnings()
+                                                    .toString()
+                                                    .contains(
+                                                            "the password of next, as which this member logs in to others, has changed")));
             assertThat(followedBy(leader(List.copyOf(running.values())))).isEmpty();
         } finally {
             running.values().forEach(TestMember::close);

@@ -127,10 +127,11 @@ final class MemberIT {
     @Test
     void whileItDoesNotServeProgramsLearnTheCause() throws Exception {
         try (TestMember member = start(0, 3)) {
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(
-                            JSON.std.mapFrom(member.get("/api/v1/member").body()))
-                    .containsEntry("ready", false)
-                    .containsEntry("cause", "forming"));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(JSON.std.mapFrom(
+                                    member.get("/api/v1/member").body()))
+                            .containsEntry("ready", false)
+                            .containsEntry("cause", "forming"));
         }
     }
 
@@ -244,12 +245,15 @@ final class MemberIT {
     @Test
     void theLeaderTellsWhatItThinksOfTheMembership() throws Exception {
         try (TestMember member = start(0, 1)) {
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(
-                            JSON.std.mapFrom(member.get("/api/v1/ensemble").body()))
-                    .containsEntry("leader", "zk-0")
-                    .containsEntry("voters", List.of("zk-0"))
-                    .containsEntry("target", "the ConfigMap wants 1")
-                    .containsEntry("step", Map.of("kind", "settled", "reason", "the configuration is the wanted one")));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(JSON.std.mapFrom(
+                                    member.get("/api/v1/ensemble").body()))
+                            .containsEntry("leader", "zk-0")
+                            .containsEntry("voters", List.of("zk-0"))
+                            .containsEntry("target", "the ConfigMap wants 1")
+                            .containsEntry(
+                                    "step",
+                                    Map.of("kind", "settled", "reason", "the configuration is the wanted one")));
         }
     }
 

@@ -350,10 +350,11 @@ final class MemberTlsIT {
     private static void rotate(List<TestMember> members, MountedSecret put) {
         assertThat(put.directory()).exists();
         long wanted = members.getFirst().member().tls().orElseThrow().store().adopted();
-        await().atMost(DEADLINE).until(() -> members.stream()
-                .map(member -> member.member().tls().orElseThrow().store())
-                .allMatch(store ->
-                        store.problem().isEmpty() && isNewest(store.material().serial(), put)));
+        await().atMost(DEADLINE)
+                .until(() -> members.stream()
+                        .map(member -> member.member().tls().orElseThrow().store())
+                        .allMatch(store -> store.problem().isEmpty()
+                                && isNewest(store.material().serial(), put)));
         assertThat(wanted).isPositive();
     }
 

@@ -120,9 +120,10 @@ final class MonitoringPageIT {
     /** The labels of each metric, by its name. */
     private static Map<String, Set<String>> labels(Pattern metric, Pattern label, String page) {
         Map<String, Set<String>> labels = new TreeMap<>();
-        metric.matcher(page).results().forEach(found -> labels.computeIfAbsent(
-                        found.group(1), missing -> new TreeSet<>())
-                .addAll(names(label, Objects.requireNonNullElse(found.group(2), ""))));
+        metric.matcher(page)
+                .results()
+                .forEach(found -> labels.computeIfAbsent(found.group(1), missing -> new TreeSet<>())
+                        .addAll(names(label, Objects.requireNonNullElse(found.group(2), ""))));
         return labels;
     }
 }

@@ -104,20 +104,19 @@ final class RandomRequestsIT extends MemberWithApplications {
         ZooKeeper client = actor.client();
         Watcher watcher = event -> Optional.ofNullable(event.getPath()).ifPresent(actor.events()::add);
         int kind = random.nextInt(8);
-        Object answer =
-                switch (kind) {
-                    case 0 -> Optional.ofNullable(client.exists(path, watcher)); // "missing" is an answer too
-                    case 1 -> client.getData(path, watcher, new Stat());
-                    case 2 -> client.getChildren(path, watcher);
-                    case 3 -> client.getACL(path, new Stat());
-                    case 4 -> client.getAllChildrenNumber(path);
-                    case 5 -> client.multi(List.of(Op.getData(path), Op.getChildren(path)));
-                    case 6 -> client.multi(List.of(Op.check(path, -1)));
-                    default -> {
-                        client.addWatch(path, watcher, any(List.of(AddWatchMode.values())));
-                        yield path;
-                    }
-                };
+        Object answer = switch (kind) {
+            case 0 -> Optional.ofNullable(client.exists(path, watcher)); // "missing" is an answer too
+            case 1 -> client.getData(path, watcher, new Stat());
+            case 2 -> client.getChildren(path, watcher);
+            case 3 -> client.getACL(path, new Stat());
+            case 4 -> client.getAllChildrenNumber(path);
+            case 5 -> client.multi(List.of(Op.getData(path), Op.getChildren(path)));
+            case 6 -> client.multi(List.of(Op.check(path, -1)));
+            default -> {
+                client.addWatch(path, watcher, any(List.of(AddWatchMode.values())));
+                yield path;
+            }
+        };
         assertThat(actor.mayRead(path))
                 .as("%s got %s of %s", actor.name(), answer, path)
                 .isTrue();
@@ -127,18 +126,17 @@ final class RandomRequestsIT extends MemberWithApplications {
     private void step(Actor actor) throws InterruptedException {
         String path = path();
         try {
-            String done =
-                    switch (random.nextInt(5)) {
-                        case 0, 1 -> read(actor, path);
-                        case 2 -> {
-                            actor.client().setACL(path, acl(), -1);
-                            assertThat(actor.mayChange(path))
-                                    .as("%s set the ACL of %s", actor.name(), path)
-                                    .isTrue();
-                            yield "setACL";
-                        }
-                        default -> write(actor);
-                    };
+            String done = switch (random.nextInt(5)) {
+                case 0, 1 -> read(actor, path);
+                case 2 -> {
+                    actor.client().setACL(path, acl(), -1);
+                    assertThat(actor.mayChange(path))
+                            .as("%s set the ACL of %s", actor.name(), path)
+                            .isTrue();
+                    yield "setACL";
+                }
+                default -> write(actor);
+            };
             successes.merge(done, 1, Integer::sum);
         } catch (KeeperException e) {
             assertThat(e.code()).isNotIn(Code.CONNECTIONLOSS, Code.SESSIONEXPIRED);

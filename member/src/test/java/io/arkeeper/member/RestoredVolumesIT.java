@@ -243,9 +243,10 @@ final class RestoredVolumesIT {
     }
 
     private static void awaitReport(TestMember member, String... parts) {
-        await().atMost(DEADLINE).ignoreExceptions().untilAsserted(() -> assertThat(
-                        member.get("/api/v1/member").body())
-                .contains(parts));
+        await().atMost(DEADLINE)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> assertThat(member.get("/api/v1/member").body()).contains(parts));
     }
 
     /** The end of an epoch is missing, which only the index shows. */

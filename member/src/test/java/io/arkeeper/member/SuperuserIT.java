@@ -253,9 +253,10 @@ final class SuperuserIT {
                     new ArrayList<>(List.of(new ACL(Perms.ALL, new Id("sasl", "app")))),
                     CreateMode.PERSISTENT);
 
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.log())
-                    .containsPattern("\"audit\":true.*super:jane@example.com.*\"znode\":\"/for-app\"")
-                    .contains("of the superuser, for jane@example.com: create /for-app: OK"));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(member.log())
+                            .containsPattern("\"audit\":true.*super:jane@example.com.*\"znode\":\"/for-app\"")
+                            .contains("of the superuser, for jane@example.com: create /for-app: OK"));
         }
     }
 
@@ -276,9 +277,10 @@ final class SuperuserIT {
             acl.addFirst(new ACL(Perms.ALL, new Id("auth", "ann:PLANTED:r")));
             session.setACL("/a", acl, -1);
 
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.log())
-                    .containsPattern("\"audit\":true.*\"user\":\"[^\"]*ann.*\"acl\":\".*digest:ann:")
-                    .containsPattern("setAcl /a to .*digest:ann:.*: OK"));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(member.log())
+                            .containsPattern("\"audit\":true.*\"user\":\"[^\"]*ann.*\"acl\":\".*digest:ann:")
+                            .containsPattern("setAcl /a to .*digest:ann:.*: OK"));
             assertThat(member.log().lines()).noneMatch(line -> line.contains("PLANTED"));
         }
     }

@@ -35,8 +35,10 @@ final class AbandonedRestoreST {
 
             ensemble.pods().automaticRestarts(true);
             ensemble.pods().start(pod);
-            ensemble.awaitHealing(pod, "waits for the restore", healing -> healing.waiting()
-                    .equals(Optional.of("a restore is in progress")));
+            ensemble.awaitHealing(
+                    pod,
+                    "waits for the restore",
+                    healing -> healing.waiting().equals(Optional.of("a restore is in progress")));
 
             await().atMost(RestoreStart.ORDER_LIFETIME.plus(TestEnsemble.DEADLINE))
                     .until(() -> files.expected().isEmpty());

@@ -87,8 +87,9 @@ final class AdoptFaultsST {
             try (Relay relay = new Relay(test.old)) {
                 adopt = test.moved.adopt(relay.servers()).awaitTold(WAITS);
                 test.old.kill(test.old.followers());
-                test.moved.awaitState("the leader has stepped down", state -> state.oldLeader()
-                        .isEmpty());
+                test.moved.awaitState(
+                        "the leader has stepped down",
+                        state -> state.oldLeader().isEmpty());
                 test.old.kill(test.old.ids());
             }
 
@@ -130,10 +131,11 @@ final class AdoptFaultsST {
             test.old.kill(test.old.ids());
 
             giveOrders(test.moved, 3);
-            await("the two have elected").atMost(OldEnsemble.DEADLINE).until(() -> (Files.readString(
-                                    test.moved.directory().log(test.moved.pod(0)))
-                            + Files.readString(test.moved.directory().log(test.moved.pod(1))))
-                    .matches("(?s).*(does not lead|leads 3 voters).*"));
+            await("the two have elected")
+                    .atMost(OldEnsemble.DEADLINE)
+                    .until(() -> (Files.readString(test.moved.directory().log(test.moved.pod(0)))
+                                    + Files.readString(test.moved.directory().log(test.moved.pod(1))))
+                            .matches("(?s).*(does not lead|leads 3 voters).*"));
 
             ended(test.adopt(), 0);
             test.assertNothingLost();

@@ -98,8 +98,9 @@ final class AgentsST {
 
             String alone = ensemble.pods().address(ensemble.names().getFirst());
             ensemble.names().stream().skip(1).forEach(ensemble::stop);
-            await().atMost(TestEnsemble.DEADLINE).untilAsserted(() -> assertThat(word(alone, "stats\n"))
-                    .isEqualTo("This ZooKeeper instance is not currently serving requests\n"));
+            await().atMost(TestEnsemble.DEADLINE)
+                    .untilAsserted(() -> assertThat(word(alone, "stats\n"))
+                            .isEqualTo("This ZooKeeper instance is not currently serving requests\n"));
         }
     }
 

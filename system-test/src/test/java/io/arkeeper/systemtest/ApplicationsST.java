@@ -393,11 +393,12 @@ final class ApplicationsST {
     /** Returns the leader's last zxid, once the backup has it. */
     private static String awaitArchived(LocalShell shell) {
         String last = shell.leader().flatMap(MemberReport::zxid).orElseThrow();
-        await().atMost(LocalShell.TIMEOUT).until(() -> shell.leader()
-                .flatMap(MemberReport::backup)
-                .filter(backup -> backup.hasArchived(Long.decode(last))
-                        && backup.snapshotAt().isPresent())
-                .isPresent());
+        await().atMost(LocalShell.TIMEOUT)
+                .until(() -> shell.leader()
+                        .flatMap(MemberReport::backup)
+                        .filter(backup -> backup.hasArchived(Long.decode(last))
+                                && backup.snapshotAt().isPresent())
+                        .isPresent());
         return last;
     }
 }

@@ -158,23 +158,24 @@ final class AttemptsST {
     }
 
     private static void handshakes(List<DynamicTest> kinds, Target target) {
-        String metric =
-                switch (target) {
-                    case SECURE_CLIENT -> HANDSHAKES;
-                    case HTTPS -> HTTP + "{port=\"httpsPort\"}";
-                    case QUORUM, ELECTION, CLIENT, HTTP -> refused(target, "handshake");
-                };
+        String metric = switch (target) {
+            case SECURE_CLIENT -> HANDSHAKES;
+            case HTTPS -> HTTP + "{port=\"httpsPort\"}";
+            case QUORUM, ELECTION, CLIENT, HTTP -> refused(target, "handshake");
+        };
         String where = " on the port " + target;
         Instant longAgo = Instant.now().minus(DAY.multipliedBy(9));
         TestAuthority elsewhere = new TestAuthority("House");
         kinds.add(
                 counted("no certificate" + where, metric, () -> new TlsCaller(HOUSE.context()).call(address, target)));
-        kinds.add(counted("another authority's certificate" + where, metric, () -> new TlsCaller(
-                        HOUSE.context(elsewhere.issue(HOST)))
-                .call(address, target)));
-        kinds.add(counted("an expired certificate" + where, metric, () -> new TlsCaller(
-                        HOUSE.context(HOUSE.issue(longAgo, DAY, HOST)))
-                .call(address, target)));
+        kinds.add(counted(
+                "another authority's certificate" + where,
+                metric,
+                () -> new TlsCaller(HOUSE.context(elsewhere.issue(HOST))).call(address, target)));
+        kinds.add(counted(
+                "an expired certificate" + where,
+                metric,
+                () -> new TlsCaller(HOUSE.context(HOUSE.issue(longAgo, DAY, HOST))).call(address, target)));
         kinds.add(counted("TLS 1.0" + where, metric, () -> ATTACKER.send(address, Malformed.tls10(target))));
         kinds.add(counted(
                 "a record that is cut short" + where,
@@ -186,12 +187,14 @@ final class AttemptsST {
                 () -> ATTACKER.send(address, Malformed.raw(target, "srvr and more".getBytes(US_ASCII)))));
         if (target == Target.SECURE_CLIENT) {
             kinds.add(counted(
-                    "renegotiation" + where, CLIENTS, () -> new TlsCaller(HOUSE.context(HOUSE.issue("app.example")))
-                            .renegotiate(address, target)));
+                    "renegotiation" + where,
+                    CLIENTS,
+                    () -> new TlsCaller(HOUSE.context(HOUSE.issue("app.example"))).renegotiate(address, target)));
         } else {
-            kinds.add(counted("a client's certificate" + where, metric, () -> new TlsCaller(
-                            HOUSE.context(HOUSE.issue("app.example")))
-                    .call(address, target)));
+            kinds.add(counted(
+                    "a client's certificate" + where,
+                    metric,
+                    () -> new TlsCaller(HOUSE.context(HOUSE.issue("app.example"))).call(address, target)));
         }
         if (target != Target.HTTPS) {
             kinds.add(counted(

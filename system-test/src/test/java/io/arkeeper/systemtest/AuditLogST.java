@@ -57,8 +57,13 @@ final class AuditLogST {
                 session = "0x" + Long.toHexString(client.getSessionId());
             }
             String pod = ensemble.pod(0);
-            await().atMost(TestEnsemble.DEADLINE).untilAsserted(() -> assertThat(summaries(audited(pod)))
-                    .contains("create /a success", "setData /a failure", "create /c success", "delete /a success"));
+            await().atMost(TestEnsemble.DEADLINE)
+                    .untilAsserted(() -> assertThat(summaries(audited(pod)))
+                            .contains(
+                                    "create /a success",
+                                    "setData /a failure",
+                                    "create /c success",
+                                    "delete /a success"));
             assertThat(audited(pod))
                     .filteredOn(event -> "/c".equals(event.get("znode")))
                     .singleElement()

@@ -90,8 +90,10 @@ final class BackupST {
     }
 
     private void awaitBackup(Predicate<BackupReport> expected) {
-        eventually().until(() -> shell.leader().flatMap(MemberReport::backup), backup -> backup.filter(expected)
-                .isPresent());
+        eventually()
+                .until(
+                        () -> shell.leader().flatMap(MemberReport::backup),
+                        backup -> backup.filter(expected).isPresent());
     }
 
     private void awaitArchived(String zxid) {
@@ -238,9 +240,10 @@ final class BackupST {
                 .pods()
                 .get(shell.leader().orElseThrow().id() - 1)
                 .address();
-        eventually().untilAsserted(() -> assertThat(
-                        MetricsPage.of(leader).sum("arkeeper_backup_verification_timestamp_seconds"))
-                .isCloseTo((double) Instant.now().getEpochSecond(), within(3600.0)));
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(MetricsPage.of(leader).sum("arkeeper_backup_verification_timestamp_seconds"))
+                                .isCloseTo((double) Instant.now().getEpochSecond(), within(3600.0)));
         assertThat(JsonFields.of(JSON.std.mapFrom(shell.run("arkeeper backup list -o json"))))
                 .isEqualTo(JsonFields.documented("backup list"));
     }
@@ -268,9 +271,11 @@ final class BackupST {
                 .isPresent();
         command.descendants().forEach(ProcessHandle::destroyForcibly);
         members.forEach(LocalShell::kill);
-        eventually().until(() -> shell.members().stream()
-                .anyMatch(member -> !member.ensemble().equals(members.getFirst().ensemble())
-                        && member.disk().holdsData()));
+        eventually()
+                .until(() -> shell.members().stream()
+                        .anyMatch(member ->
+                                !member.ensemble().equals(members.getFirst().ensemble())
+                                        && member.disk().holdsData()));
         shell.members().forEach(LocalShell::kill);
         assertEachMemberHas("a", "b");
 

@@ -86,11 +86,13 @@ final class CarelessClientsST {
                                 .distribution());
         if (withTls) {
             tls = Optional.of(ensemble.clientFiles(root.resolve("client")));
-            await("members have switched to TLS").atMost(TestEnsemble.DEADLINE).until(() -> ensemble.names().stream()
-                    .allMatch(pod -> ensemble.ask(pod)
-                            .filter(report ->
-                                    report.ready() && report.tls().orElseThrow().required())
-                            .isPresent()));
+            await("members have switched to TLS")
+                    .atMost(TestEnsemble.DEADLINE)
+                    .until(() -> ensemble.names().stream()
+                            .allMatch(pod -> ensemble.ask(pod)
+                                    .filter(report -> report.ready()
+                                            && report.tls().orElseThrow().required())
+                                    .isPresent()));
         }
     }
 

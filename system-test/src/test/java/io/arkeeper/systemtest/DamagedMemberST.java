@@ -93,9 +93,10 @@ final class DamagedMemberST {
                         Layout.MEMBER.below(Path.of(member.disk().path())).files());
             }
             shell.run("arkeeper up -d --timeout 1 --set heap=128M,servers=%d || true".formatted(servers));
-            await().atMost(LocalShell.TIMEOUT).untilAsserted(() -> assertThat(shell.members())
-                    .extracting(MemberReport::cause)
-                    .isEqualTo(Collections.nCopies(servers, Optional.of(Cause.DATABASE_UNREADABLE))));
+            await().atMost(LocalShell.TIMEOUT)
+                    .untilAsserted(() -> assertThat(shell.members())
+                            .extracting(MemberReport::cause)
+                            .isEqualTo(Collections.nCopies(servers, Optional.of(Cause.DATABASE_UNREADABLE))));
 
             assertThat(shell.run(4, "arkeeper doctor")).contains("arkeeper recover");
             assertThat(shell.run(2, "arkeeper recover")).contains("behind damage", "--accept-loss");

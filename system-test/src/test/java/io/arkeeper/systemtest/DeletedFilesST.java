@@ -156,9 +156,13 @@ final class DeletedFilesST {
                 disk.restore();
             }
 
-            ensemble.pods().await("the followers start again", TestEnsemble.DEADLINE, all -> all.stream()
-                    .filter(status -> followers.contains(status.pod()))
-                    .allMatch(status -> status.restarts() > 0));
+            ensemble.pods()
+                    .await(
+                            "the followers start again",
+                            TestEnsemble.DEADLINE,
+                            all -> all.stream()
+                                    .filter(status -> followers.contains(status.pod()))
+                                    .allMatch(status -> status.restarts() > 0));
             ensemble.awaitReady();
             assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
         }

@@ -85,11 +85,15 @@ final class DifferingTreesST {
             assertThat(ensemble.leader()).isEqualTo(wrong);
             ensemble.pods().start(refilled);
 
-            ensemble.awaitHealing(right, "sees that two agree", found -> found.groups().stream()
-                    .anyMatch(group -> group.pods().size() == 2));
-            ensemble.awaitHealing(right, "distrusts the copy", found -> found.waiting()
-                    .orElse("")
-                    .contains("got a full copy"));
+            ensemble.awaitHealing(
+                    right,
+                    "sees that two agree",
+                    found -> found.groups().stream()
+                            .anyMatch(group -> group.pods().size() == 2));
+            ensemble.awaitHealing(
+                    right,
+                    "distrusts the copy",
+                    found -> found.waiting().orElse("").contains("got a full copy"));
             assertAllServeInTwoGroups(ensemble, right, "right");
         }
     }

@@ -65,8 +65,9 @@ final class DiskErrorsAtStartST {
                 disk.failReads(ensemble.files(pod).logs());
                 ensemble.pods().start(pod);
             }
-            await().atMost(TestEnsemble.DEADLINE).untilAsserted(() -> assertThat(pods)
-                    .allMatch(pod -> ensemble.log(pod).contains("cannot be read further")));
+            await().atMost(TestEnsemble.DEADLINE)
+                    .untilAsserted(() ->
+                            assertThat(pods).allMatch(pod -> ensemble.log(pod).contains("cannot be read further")));
 
             for (String pod : pods) {
                 assertThat(ensemble.healing(pod).damage()).isEmpty();
@@ -217,10 +218,11 @@ final class DiskErrorsAtStartST {
 
     private static void assertWaitsForRestart(TestEnsemble ensemble, String pod) {
         String advice = "restart it once they are complete";
-        await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.ask(pod)
-                .filter(report ->
-                        report.reason().contains(advice) || report.state().equals("RUNNING"))
-                .isPresent());
+        await().atMost(TestEnsemble.DEADLINE)
+                .until(() -> ensemble.ask(pod)
+                        .filter(report -> report.reason().contains(advice)
+                                || report.state().equals("RUNNING"))
+                        .isPresent());
         assertThat(ensemble.ask(pod).orElseThrow().reason()).contains(advice);
     }
 

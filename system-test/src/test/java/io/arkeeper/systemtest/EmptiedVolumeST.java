@@ -48,9 +48,10 @@ final class EmptiedVolumeST {
             Files.delete(volume.resolve("data/version-2/logIndex"));
 
             shell.run("arkeeper up -d --timeout 1%s || true".formatted(values));
-            await().atMost(TestEnsemble.DEADLINE).untilAsserted(() -> assertThat(shell.members())
-                    .extracting(MemberReport::cause)
-                    .containsExactly(Optional.of(Cause.DATABASE_UNREADABLE)));
+            await().atMost(TestEnsemble.DEADLINE)
+                    .untilAsserted(() -> assertThat(shell.members())
+                            .extracting(MemberReport::cause)
+                            .containsExactly(Optional.of(Cause.DATABASE_UNREADABLE)));
 
             assertThat(shell.members().getFirst().reason()).contains("the transaction log's volume was empty");
             assertThat(shell.run(2, "arkeeper recover")).contains("--accept-loss");

@@ -179,8 +179,10 @@ final class FullDiskST {
 
         fill(pod, 4 << 20);
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> ensemble.statuses().stream()
-                .anyMatch(status -> status.pod().equals(pod) && status.reason().contains("is almost full")));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> ensemble.statuses().stream()
+                        .anyMatch(status ->
+                                status.pod().equals(pod) && status.reason().contains("is almost full")));
         assertThat(ensemble.ask(pod).map(MemberReport::ready)).contains(true);
     }
 }

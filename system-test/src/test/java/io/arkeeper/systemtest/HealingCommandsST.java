@@ -37,9 +37,10 @@ final class HealingCommandsST {
             VolumeFaults.changeValue(files(former), "/value", "wrong", 10);
             shell.run(UP + 300);
 
-            await().atMost(LocalShell.TIMEOUT).untilAsserted(() -> assertThat(shell.run("arkeeper doctor"))
-                    .containsOnlyOnce("[critical data-differ]")
-                    .contains("(%s)".formatted(former.name()), "Any of them can be the wrong one"));
+            await().atMost(LocalShell.TIMEOUT)
+                    .untilAsserted(() -> assertThat(shell.run("arkeeper doctor"))
+                            .containsOnlyOnce("[critical data-differ]")
+                            .contains("(%s)".formatted(former.name()), "Any of them can be the wrong one"));
             String advice = shell.run("arkeeper doctor");
             shell.run(Pattern.compile("`(arkeeper export [^`]+)`")
                     .matcher(advice)
@@ -60,8 +61,9 @@ final class HealingCommandsST {
                                         .isPresent());
             }
             shell.run("arkeeper member resync " + former.name());
-            await().atMost(LocalShell.TIMEOUT).untilAsserted(() -> assertThat(shell.run("arkeeper doctor"))
-                    .doesNotContain("data-differ"));
+            await().atMost(LocalShell.TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(shell.run("arkeeper doctor")).doesNotContain("data-differ"));
         }
     }
 

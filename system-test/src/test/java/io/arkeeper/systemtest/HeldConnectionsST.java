@@ -85,8 +85,10 @@ final class HeldConnectionsST {
 
     /** A member holds connections once its leader has answered its first renewal. */
     static void awaitHolding(TestEnsemble ensemble, List<String> pods) {
-        await().atMost(TestEnsemble.DEADLINE).until(() -> pods.stream()
-                .allMatch(pod -> MetricsPage.of(ensemble.pods().address(pod)).sum("arkeeper_holds_connections") == 1));
+        await().atMost(TestEnsemble.DEADLINE)
+                .until(() -> pods.stream()
+                        .allMatch(pod ->
+                                MetricsPage.of(ensemble.pods().address(pod)).sum("arkeeper_holds_connections") == 1));
     }
 
     private void awaitHolding() {

@@ -57,10 +57,11 @@ final class HistoryST {
         shell = new LocalShell(root);
         Files.writeString(root.resolve("the key"), "k".repeat(32));
         shell.up("--backup-key 'the key' --set servers=1");
-        eventually().until(() -> shell.leader()
-                .flatMap(MemberReport::backup)
-                .flatMap(BackupReport::snapshotAt)
-                .isPresent());
+        eventually()
+                .until(() -> shell.leader()
+                        .flatMap(MemberReport::backup)
+                        .flatMap(BackupReport::snapshotAt)
+                        .isPresent());
         String path = "/it's $HOME \"`x`\" *";
         try (ZooKeeper client = shell.connect()) {
             client.create(path, "one\ntwo".getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -125,11 +125,13 @@ final class LeavePageST {
 
     private static void up(LocalShell shell, int voters) throws IOException {
         shell.up("-f values.yaml --users users --set servers=" + voters);
-        await(voters + " members vote").atMost(DEADLINE).until(() -> shell.leader()
-                .flatMap(MemberReport::config)
-                .filter(config ->
-                        config.seats().size() == voters && config.voters().size() == voters)
-                .isPresent());
+        await(voters + " members vote")
+                .atMost(DEADLINE)
+                .until(() -> shell.leader()
+                        .flatMap(MemberReport::config)
+                        .filter(config -> config.seats().size() == voters
+                                && config.voters().size() == voters)
+                        .isPresent());
     }
 
     private static void write(ZooKeeper client) throws Exception {
@@ -280,8 +282,9 @@ final class LeavePageST {
     }
 
     private static void awaitConnected(ZooKeeper client) {
-        await("the client is connected").atMost(DEADLINE).until(() -> client.getState()
-                .isConnected());
+        await("the client is connected")
+                .atMost(DEADLINE)
+                .until(() -> client.getState().isConnected());
     }
 
     private static ZooKeeper superuser(LocalShell shell) throws IOException {

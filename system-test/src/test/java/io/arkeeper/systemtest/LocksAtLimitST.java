@@ -120,9 +120,11 @@ final class LocksAtLimitST {
                 latches.getLast().start();
             }
 
-            await().atMost(TestEnsemble.DEADLINE).untilAsserted(() -> assertThat(
-                            latches.stream().filter(LeaderLatch::hasLeadership).count())
-                    .isEqualTo(256));
+            await().atMost(TestEnsemble.DEADLINE)
+                    .untilAsserted(() -> assertThat(latches.stream()
+                                    .filter(LeaderLatch::hasLeadership)
+                                    .count())
+                            .isEqualTo(256));
         }
     }
 }

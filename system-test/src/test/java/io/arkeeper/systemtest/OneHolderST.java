@@ -105,9 +105,11 @@ final class OneHolderST {
     private MemberReport awaitStalledDisk(String pod) {
         return await("it says that its disk is stalled")
                 .atMost(TestEnsemble.DEADLINE)
-                .until(() -> ensemble.ask(pod), report -> report.flatMap(MemberReport::cause)
-                        .filter(Cause.DISK_STALLED::equals)
-                        .isPresent())
+                .until(
+                        () -> ensemble.ask(pod),
+                        report -> report.flatMap(MemberReport::cause)
+                                .filter(Cause.DISK_STALLED::equals)
+                                .isPresent())
                 .orElseThrow();
     }
 

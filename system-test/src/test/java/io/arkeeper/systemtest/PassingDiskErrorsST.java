@@ -104,8 +104,10 @@ final class PassingDiskErrorsST {
     }
 
     private void awaitFailedRepair(String words) {
-        ensemble.awaitHealing(pod, "says why it waits", found -> found.waiting()
-                .filter(reason -> reason.contains(words))
-                .isPresent());
+        ensemble.awaitHealing(
+                pod,
+                "says why it waits",
+                found ->
+                        found.waiting().filter(reason -> reason.contains(words)).isPresent());
     }
 }

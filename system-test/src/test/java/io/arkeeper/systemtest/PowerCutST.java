@@ -384,8 +384,9 @@ final class PowerCutST {
         List<ZnodeDump> dumps = ensemble.names().parallelStream()
                 .map(pod -> ZnodeDump.of(ensemble.clientsOf(pod)))
                 .toList();
-        assertThat(dumps).allSatisfy(dump -> assertThat(dump.differencesFrom(dumps.getFirst()))
-                .isEmpty());
+        assertThat(dumps)
+                .allSatisfy(dump ->
+                        assertThat(dump.differencesFrom(dumps.getFirst())).isEmpty());
         assertThat(ensemble.names()).noneMatch(ensemble::hasHadDifferingData);
     }
 }

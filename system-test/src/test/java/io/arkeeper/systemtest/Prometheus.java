@@ -60,8 +60,9 @@ final class Prometheus implements AutoCloseable {
     }
 
     void awaitReady() {
-        await("Prometheus is ready").atMost(TestEnsemble.DEADLINE).until(() -> get("/-/ready")
-                .isSuccess());
+        await("Prometheus is ready")
+                .atMost(TestEnsemble.DEADLINE)
+                .until(() -> get("/-/ready").isSuccess());
     }
 
     /** The series that a query has now, without those whose value is not a number. */

@@ -83,8 +83,9 @@ final class PrometheusST {
 
             ensemble.stop(pods.get(1));
             awaitAlerts(prometheus, NO_LEADER, DOWN + pods.get(0), DOWN + pods.get(1), DOWN + pods.get(2));
-            assertThat(prometheus.query("arkeeper_ready == 0")).singleElement().satisfies(labels -> assertThat(labels)
-                    .containsEntry("pod", pods.get(2)));
+            assertThat(prometheus.query("arkeeper_ready == 0"))
+                    .singleElement()
+                    .satisfies(labels -> assertThat(labels).containsEntry("pod", pods.get(2)));
             assertThat(prometheus.loadedRules().stream().flatMap(rule -> rule.trees("alerts").stream()))
                     .extracting(alert -> alert.tree("annotations").requiredText("summary"))
                     .contains(pods.get(0) + " does not serve, or Prometheus cannot scrape it.");
@@ -93,9 +94,10 @@ final class PrometheusST {
             ensemble.awaitReady();
             awaitNoAlerts(prometheus);
             assertThat(prometheus.alerts(EVER_FIRED)).hasSize(5);
-            assertThat(prometheus.loadedRules()).allSatisfy(rule -> assertThat(rule.requiredText("health"))
-                    .as(rule.requiredText("name"))
-                    .isEqualTo("ok"));
+            assertThat(prometheus.loadedRules())
+                    .allSatisfy(rule -> assertThat(rule.requiredText("health"))
+                            .as(rule.requiredText("name"))
+                            .isEqualTo("ok"));
         }
     }
 

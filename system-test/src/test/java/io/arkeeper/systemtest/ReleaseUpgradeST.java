@@ -234,10 +234,11 @@ final class ReleaseUpgradeST {
             try (ZooKeeper client = shell.connect()) {
                 moment = client.exists("/after", false).getCzxid();
             }
-            await().atMost(LocalShell.TIMEOUT).until(() -> shell.leader()
-                    .flatMap(MemberReport::backup)
-                    .filter(backup -> backup.hasArchived(moment))
-                    .isPresent());
+            await().atMost(LocalShell.TIMEOUT)
+                    .until(() -> shell.leader()
+                            .flatMap(MemberReport::backup)
+                            .filter(backup -> backup.hasArchived(moment))
+                            .isPresent());
             shell.run("arkeeper down");
 
             member.upgrade();

@@ -75,8 +75,9 @@ final class RotationST {
                 }
                 assertThat(ensemble.restarts().values()).as("restarts").containsOnly(0);
                 assertThat(ensemble.sum("arkeeper_tls_material_refusals_total")).isZero();
-                assertThat(all).as("writes that failed").allMatch(writer -> writer.failures()
-                        .isEmpty());
+                assertThat(all)
+                        .as("writes that failed")
+                        .allMatch(writer -> writer.failures().isEmpty());
                 assertThat(all).as("connections that were lost").allMatch(writer -> writer.reconnects() == 0);
                 try (ZooKeeper client = TlsWriter.connect(allSecure(), files.get(), () -> {})) {
                     for (TlsWriter writer : all) {

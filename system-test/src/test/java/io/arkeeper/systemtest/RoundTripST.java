@@ -78,18 +78,21 @@ final class RoundTripST {
                 .map(member -> new LocalShell(root, Path.of(member)))
                 .orElseGet(() -> new LocalShell(root));
         shell.up("--set servers=" + Integer.getInteger("servers", 3));
-        eventually().pollInterval(Duration.ofMillis(200)).until(() -> shell.leader()
-                .flatMap(MemberReport::backup)
-                .flatMap(BackupReport::snapshotAt)
-                .isPresent());
+        eventually()
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> shell.leader()
+                        .flatMap(MemberReport::backup)
+                        .flatMap(BackupReport::snapshotAt)
+                        .isPresent());
         client = shell.connect();
         client.addAuthInfo("digest", RandomTree.OWNER.getBytes(UTF_8));
     }
 
     @AfterEach
     void noMemberHasAnotherDigest() {
-        assertThat(shell.members()).isNotEmpty().allMatch(member -> member.differsSince()
-                .isEmpty());
+        assertThat(shell.members())
+                .isNotEmpty()
+                .allMatch(member -> member.differsSince().isEmpty());
     }
 
     @AfterAll
@@ -295,12 +298,11 @@ final class RoundTripST {
             Znode wanted = model.get(path);
             Znode old = before.get(path);
             Tree line = exported.get(path);
-            CreateMode kind =
-                    switch (line.requiredText("kind")) {
-                        case "ttl" -> CreateMode.PERSISTENT_WITH_TTL;
-                        case "container" -> CreateMode.CONTAINER;
-                        default -> CreateMode.PERSISTENT;
-                    };
+            CreateMode kind = switch (line.requiredText("kind")) {
+                case "ttl" -> CreateMode.PERSISTENT_WITH_TTL;
+                case "container" -> CreateMode.CONTAINER;
+                default -> CreateMode.PERSISTENT;
+            };
             int version = old == null ? now.version() : Math.min(now.version(), wanted.version());
             int counter = old == null ? now.counter() : Math.min(now.counter(), wanted.counter());
             assertThat(new Znode(kind, line.number("ttlMs").orElse(-1L), now.data(), now.acl(), version, counter))

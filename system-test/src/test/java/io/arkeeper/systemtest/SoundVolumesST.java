@@ -205,10 +205,12 @@ final class SoundVolumesST {
     }
 
     private static void awaitArchived(LocalShell shell, long zxid) {
-        await("the backup").atMost(LocalShell.TIMEOUT).until(() -> shell.leader()
-                .flatMap(MemberReport::backup)
-                .filter(backup -> backup.hasArchived(zxid))
-                .isPresent());
+        await("the backup")
+                .atMost(LocalShell.TIMEOUT)
+                .until(() -> shell.leader()
+                        .flatMap(MemberReport::backup)
+                        .filter(backup -> backup.hasArchived(zxid))
+                        .isPresent());
     }
 
     /** A member that shuts down cleanly has logged all that it has applied. */

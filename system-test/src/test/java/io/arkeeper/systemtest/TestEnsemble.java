@@ -183,26 +183,32 @@ public final class TestEnsemble implements AutoCloseable {
     void awaitObservers(String... observers) {
         Set<String> wanted = Set.of(observers);
         for (String pod : pods.release().voters()) {
-            eventually(pod + " knows observers " + wanted, () -> ask(pod).flatMap(MemberReport::config)
-                    .filter(config -> config.observers().stream()
-                            .map(id -> config.seats().get(id).podName())
-                            .collect(Collectors.toSet())
-                            .equals(wanted)));
+            eventually(
+                    pod + " knows observers " + wanted,
+                    () -> ask(pod).flatMap(MemberReport::config)
+                            .filter(config -> config.observers().stream()
+                                    .map(id -> config.seats().get(id).podName())
+                                    .collect(Collectors.toSet())
+                                    .equals(wanted)));
         }
     }
 
     /** Waits until a member reports that it is ready in a role. */
     void awaitRole(String pod, ServerRole role) {
-        eventually(pod + " is a ready " + role.label(), () -> ask(pod).filter(
-                        view -> view.ready() && view.role() == role));
+        eventually(
+                pod + " is a ready " + role.label(),
+                () -> ask(pod).filter(view -> view.ready() && view.role() == role));
     }
 
     /** Waits until the first {@code servers} pods are ready, regardless of the others. */
     public void awaitReady(int servers) {
         List<String> wanted = names().subList(0, servers);
-        pods.await("the first %d are ready".formatted(servers), DEADLINE, all -> all.stream()
-                .filter(status -> wanted.contains(status.pod()))
-                .allMatch(PodStatus::isReady));
+        pods.await(
+                "the first %d are ready".formatted(servers),
+                DEADLINE,
+                all -> all.stream()
+                        .filter(status -> wanted.contains(status.pod()))
+                        .allMatch(PodStatus::isReady));
     }
 
     /** The properties that members read when they start. */
@@ -223,10 +229,13 @@ public final class TestEnsemble implements AutoCloseable {
     /** Waits until the first {@code servers} pods have started, and the others have ended. */
     public void awaitSettled(int servers) {
         List<String> wanted = names().subList(0, servers);
-        pods.await("only the first %d run".formatted(servers), DEADLINE, all -> all.stream()
-                .allMatch(status -> wanted.contains(status.pod())
-                        ? status.state() == PodState.RUNNING || status.state() == PodState.READY
-                        : !status.state().hasProcess()));
+        pods.await(
+                "only the first %d run".formatted(servers),
+                DEADLINE,
+                all -> all.stream()
+                        .allMatch(status -> wanted.contains(status.pod())
+                                ? status.state() == PodState.RUNNING || status.state() == PodState.READY
+                                : !status.state().hasProcess()));
     }
 
     /** Waits until the first {@code servers} pods are the voters according to each of them. */
@@ -234,19 +243,24 @@ public final class TestEnsemble implements AutoCloseable {
         Set<MemberId> wanted =
                 IntStream.range(0, servers).mapToObj(MemberId::ofOrdinal).collect(Collectors.toSet());
         for (String pod : names().subList(0, servers)) {
-            eventually(pod + " knows voters " + wanted, () -> ask(pod).filter(MemberReport::ready)
-                    .filter(view -> view.config()
-                            .map(EnsembleConfig::voters)
-                            .filter(wanted::equals)
-                            .isPresent()));
+            eventually(
+                    pod + " knows voters " + wanted,
+                    () -> ask(pod).filter(MemberReport::ready)
+                            .filter(view -> view.config()
+                                    .map(EnsembleConfig::voters)
+                                    .filter(wanted::equals)
+                                    .isPresent()));
         }
     }
 
     /** Waits until the leader's configuration has the expected number of voters, and returns the leader. */
     String awaitVoterCount(String what, IntPredicate expected) {
-        return eventually(what, () -> leaderNow().filter(pod -> ask(pod).flatMap(MemberReport::config)
-                .filter(config -> expected.test(config.voters().size()))
-                .isPresent()));
+        return eventually(
+                what,
+                () -> leaderNow()
+                        .filter(pod -> ask(pod).flatMap(MemberReport::config)
+                                .filter(config -> expected.test(config.voters().size()))
+                                .isPresent()));
     }
 
     /** The response of a member at {@code /api/v1/ensemble}. */
@@ -421,11 +435,13 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** The same by the probes, because reports are only for members once TLS is required. */
     String awaitLeaderByProbes(List<String> candidates) {
-        return eventually("one of " + candidates + " leads", () -> candidates.stream()
-                .filter(pod -> HttpGet.from(pods.address(pod), HTTP, "/readyz", QUESTION)
-                        .body()
-                        .startsWith("leads "))
-                .findFirst());
+        return eventually(
+                "one of " + candidates + " leads",
+                () -> candidates.stream()
+                        .filter(pod -> HttpGet.from(pods.address(pod), HTTP, "/readyz", QUESTION)
+                                .body()
+                                .startsWith("leads "))
+                        .findFirst());
     }
 
     /** The text with which a member answers its liveness probe. */
@@ -435,10 +451,12 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits for a leader that is ready, and returns its pod. */
     String leader() {
-        return eventually("a member leads", () -> names().stream()
-                .filter(pod -> ask(pod).filter(view -> view.ready() && view.role() == ServerRole.LEADER)
-                        .isPresent())
-                .findFirst());
+        return eventually(
+                "a member leads",
+                () -> names().stream()
+                        .filter(pod -> ask(pod).filter(view -> view.ready() && view.role() == ServerRole.LEADER)
+                                .isPresent())
+                        .findFirst());
     }
 
     String anyFollower() {
@@ -448,11 +466,13 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits until another pod than {@code former} leads. */
     String leaderOtherThan(String former) {
-        return eventually("a member other than " + former + " leads", () -> names().stream()
-                .filter(pod -> !pod.equals(former))
-                .filter(pod -> ask(pod).filter(view -> view.ready() && view.role() == ServerRole.LEADER)
-                        .isPresent())
-                .findFirst());
+        return eventually(
+                "a member other than " + former + " leads",
+                () -> names().stream()
+                        .filter(pod -> !pod.equals(former))
+                        .filter(pod -> ask(pod).filter(view -> view.ready() && view.role() == ServerRole.LEADER)
+                                .isPresent())
+                        .findFirst());
     }
 
     /**
@@ -476,8 +496,9 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits until the reason that a member reports contains {@code words}. */
     String awaitReason(String pod, String words) {
-        return eventually(pod + " says '" + words + "'", () -> ask(pod).map(MemberReport::reason)
-                .filter(reason -> reason.contains(words)));
+        return eventually(
+                pod + " says '" + words + "'",
+                () -> ask(pod).map(MemberReport::reason).filter(reason -> reason.contains(words)));
     }
 
     private <T> T eventually(String what, Callable<Optional<T>> question) {
@@ -496,9 +517,12 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits until a pod's process has ended. */
     void awaitEnd(String pod) {
-        pods.await(pod + " has ended", DEADLINE, all -> all.stream()
-                .filter(status -> status.pod().equals(pod))
-                .noneMatch(status -> status.state().hasProcess()));
+        pods.await(
+                pod + " has ended",
+                DEADLINE,
+                all -> all.stream()
+                        .filter(status -> status.pod().equals(pod))
+                        .noneMatch(status -> status.state().hasProcess()));
     }
 
     /** Ends the pods beyond the first {@code servers}, all at once, as a StatefulSet that is scaled down does. */
@@ -525,10 +549,13 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits until a pod has exited with this code, and returns its last message. */
     String awaitExit(String pod, int code) {
-        pods.await(pod + " exits with " + code, DEADLINE, all -> all.stream()
-                .anyMatch(status -> status.pod().equals(pod)
-                        && status.lastExit().isPresent()
-                        && status.lastExit().getAsInt() == code));
+        pods.await(
+                pod + " exits with " + code,
+                DEADLINE,
+                all -> all.stream()
+                        .anyMatch(status -> status.pod().equals(pod)
+                                && status.lastExit().isPresent()
+                                && status.lastExit().getAsInt() == code));
         return pods.status(pod).lastMessage().orElse("");
     }
 

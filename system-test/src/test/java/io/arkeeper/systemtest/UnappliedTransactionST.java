@@ -70,9 +70,10 @@ final class UnappliedTransactionST {
         String zxid = Zxid.text(failing);
 
         shell.run("arkeeper up -d --timeout 1 --set heap=128M,backup.target=file://$PWD/backup || true");
-        await().atMost(LocalShell.TIMEOUT).untilAsserted(() -> assertThat(shell.members())
-                .extracting(MemberReport::cause)
-                .containsExactlyElementsOf(Collections.nCopies(3, Optional.of(Cause.TRANSACTION_FAILED))));
+        await().atMost(LocalShell.TIMEOUT)
+                .untilAsserted(() -> assertThat(shell.members())
+                        .extracting(MemberReport::cause)
+                        .containsExactlyElementsOf(Collections.nCopies(3, Optional.of(Cause.TRANSACTION_FAILED))));
         assertThat(shell.run(4, "arkeeper status"))
                 .contains("'arkeeper recover --skip-transaction %s'".formatted(zxid));
         assertThat(shell.run(2, "arkeeper recover --skip-transaction 0x1")).contains("give --skip-transaction " + zxid);

@@ -314,8 +314,9 @@ final class VolumeLimitST {
             long other = Files.getFileStore(volume).getUsableSpace() - VOLUME * 9L / 100;
             Files.write(volume.resolve("other"), new byte[Math.toIntExact(other)]); // between two checks of the member
         }
-        await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.statuses().stream()
-                .allMatch(status -> status.reason().contains("is almost full")));
+        await().atMost(TestEnsemble.DEADLINE)
+                .until(() -> ensemble.statuses().stream()
+                        .allMatch(status -> status.reason().contains("is almost full")));
 
         try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {
             byte[] data = new byte[10_000];

@@ -40,8 +40,9 @@ final class VolumesST {
 
         shell.run(up + 3);
 
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(shell.run("arkeeper status || true"))
-                .contains("3 of 3 voters serve"));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(
+                        () -> assertThat(shell.run("arkeeper status || true")).contains("3 of 3 voters serve"));
         assertThat(shell.run("arkeeper zk -- get /kept")).endsWith("数据\n");
         assertThat(shell.run("cat arkeeper/myzk/logs/*")).doesNotContain("Malformed");
     }
@@ -104,8 +105,9 @@ final class VolumesST {
     }
 
     private void awaitIdentity(Optional<String> identity) {
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(shell.members())
-                .map(MemberReport::ensemble)
-                .isEqualTo(List.of(identity, identity, identity)));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(shell.members())
+                        .map(MemberReport::ensemble)
+                        .isEqualTo(List.of(identity, identity, identity)));
     }
 }

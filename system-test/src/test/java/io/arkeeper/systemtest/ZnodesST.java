@@ -97,8 +97,9 @@ final class ZnodesST {
     private static void refused(ThrowingCallable call, String words) {
         assertThatThrownBy(call)
                 .hasMessageContaining(words)
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.exitCode())
-                        .isEqualTo(ExitCode.BAD_INPUT));
+                .isInstanceOfSatisfying(
+                        CommandFailure.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.BAD_INPUT));
     }
 
     @Test
@@ -233,8 +234,9 @@ final class ZnodesST {
             String session =
                     "0x%x".formatted(curator.getZookeeperClient().getZooKeeper().getSessionId());
 
-            assertThat(znodes.ephemerals(session).first()).hasSize(12).allMatch(path -> path.replaceFirst(".*/", "")
-                    .matches(known));
+            assertThat(znodes.ephemerals(session).first())
+                    .hasSize(12)
+                    .allMatch(path -> path.replaceFirst(".*/", "").matches(known));
             assertThat(znodes.children(new DataRequest.Children(
                                     "/curator/readers", "", "", Optional.of(ChildrenPage.Order.SEQUENCE), false))
                             .children())

@@ -86,12 +86,13 @@ final class ZxidOverflowST {
     }
 
     private static void awaitArchived(TestEnsemble ensemble, long zxid) {
-        await("the backup has " + Zxid.text(zxid)).atMost(TestEnsemble.DEADLINE).until(() -> ensemble.ask(
-                        ensemble.leader())
-                .flatMap(MemberReport::backup)
-                .filter(backup ->
-                        backup.hasArchived(zxid) && backup.snapshotAt().isPresent())
-                .isPresent());
+        await("the backup has " + Zxid.text(zxid))
+                .atMost(TestEnsemble.DEADLINE)
+                .until(() -> ensemble.ask(ensemble.leader())
+                        .flatMap(MemberReport::backup)
+                        .filter(backup ->
+                                backup.hasArchived(zxid) && backup.snapshotAt().isPresent())
+                        .isPresent());
     }
 
     private static void loadAgent(TestEnsemble ensemble, Path jar) throws Exception {

@@ -227,7 +227,9 @@ public record AptSource(
     }
 
     private static String lastError(String text) {
-        return text.lines().filter(line -> line.startsWith("E: ")).findFirst().orElseGet(() -> text.lines()
-                .reduce("no message", (before, line) -> line));
+        return text.lines()
+                .filter(line -> line.startsWith("E: "))
+                .findFirst()
+                .orElseGet(() -> text.lines().reduce("no message", (before, line) -> line));
     }
 }

@@ -90,8 +90,10 @@ public final class ImageBuilder {
     }
 
     private ImageResult assemble() throws IOException {
-        ImageName name = ImageName.parse(request.name().orElseGet(() -> "%s:%s-%s"
-                .formatted(DEFAULT_REPOSITORY, distribution.zooKeeperVersion(), distribution.arkeeperVersion())));
+        ImageName name = ImageName.parse(request.name()
+                .orElseGet(() -> "%s:%s-%s"
+                        .formatted(
+                                DEFAULT_REPOSITORY, distribution.zooKeeperVersion(), distribution.arkeeperVersion())));
         List<PlatformImage> images = new ArrayList<>();
         for (Platform platform : request.platforms()) {
             images.add(build(platform, name));

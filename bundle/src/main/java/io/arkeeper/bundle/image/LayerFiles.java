@@ -77,29 +77,28 @@ final class LayerFiles {
     }
 
     private TarArchiveEntry entry(String path, Node node) {
-        TarArchiveEntry entry =
-                switch (node) {
-                    case Node.Directory directory -> {
-                        TarArchiveEntry made = new TarArchiveEntry(path + "/");
-                        made.setMode(directory.mode());
-                        made.setIds(directory.owner(), directory.owner());
-                        yield made;
-                    }
-                    case Node.RegularFile file -> {
-                        TarArchiveEntry made = new TarArchiveEntry(path);
-                        made.setSize(file.content().size());
-                        made.setMode(file.mode());
-                        made.setIds(file.owner(), file.owner());
-                        yield made;
-                    }
-                    case Node.Link link -> {
-                        TarArchiveEntry made = new TarArchiveEntry(path, TarConstants.LF_SYMLINK);
-                        made.setLinkName(link.target());
-                        made.setMode(0777);
-                        made.setIds(0, 0);
-                        yield made;
-                    }
-                };
+        TarArchiveEntry entry = switch (node) {
+            case Node.Directory directory -> {
+                TarArchiveEntry made = new TarArchiveEntry(path + "/");
+                made.setMode(directory.mode());
+                made.setIds(directory.owner(), directory.owner());
+                yield made;
+            }
+            case Node.RegularFile file -> {
+                TarArchiveEntry made = new TarArchiveEntry(path);
+                made.setSize(file.content().size());
+                made.setMode(file.mode());
+                made.setIds(file.owner(), file.owner());
+                yield made;
+            }
+            case Node.Link link -> {
+                TarArchiveEntry made = new TarArchiveEntry(path, TarConstants.LF_SYMLINK);
+                made.setLinkName(link.target());
+                made.setMode(0777);
+                made.setIds(0, 0);
+                yield made;
+            }
+        };
         entry.setNames("", "");
         entry.setLastModifiedTime(FileTime.from(modified));
         return entry;

@@ -48,12 +48,11 @@ enum Processor {
 
     /** The processor of this machine, if it is supported. */
     static Optional<Processor> here() {
-        String name =
-                switch (System.getProperty("os.arch")) {
-                    case "amd64", "x86_64" -> "amd64";
-                    case "aarch64" -> "arm64";
-                    default -> "";
-                };
+        String name = switch (System.getProperty("os.arch")) {
+            case "amd64", "x86_64" -> "amd64";
+            case "aarch64" -> "arm64";
+            default -> "";
+        };
         return Arrays.stream(values())
                 .filter(processor -> processor.debianName.equals(name)
                         && System.getProperty("os.name").equals("Linux"))

@@ -22,17 +22,16 @@ public record Platform(String os, String architecture, Optional<String> variant)
 
     public Platform {
         String name = (architecture + variant.map(text -> "/" + text).orElse("")).toLowerCase(Locale.ROOT);
-        String usual =
-                switch (name) {
-                    case "x86_64", "x86-64", "x86_64/v1", "x86-64/v1", "amd64/v1" -> "amd64";
-                    case "aarch64", "aarch64/v8", "arm64/8", "arm64/v8", "arm64/v8.0" -> "arm64";
-                    case "arm", "arm/7", "armhf" -> "arm/v7";
-                    case "arm/6", "armel" -> "arm/v6";
-                    case "arm/5" -> "arm/v5";
-                    case "arm/8" -> "arm/v8";
-                    case "i386" -> "386";
-                    default -> name;
-                };
+        String usual = switch (name) {
+            case "x86_64", "x86-64", "x86_64/v1", "x86-64/v1", "amd64/v1" -> "amd64";
+            case "aarch64", "aarch64/v8", "arm64/8", "arm64/v8", "arm64/v8.0" -> "arm64";
+            case "arm", "arm/7", "armhf" -> "arm/v7";
+            case "arm/6", "armel" -> "arm/v6";
+            case "arm/5" -> "arm/v5";
+            case "arm/8" -> "arm/v8";
+            case "i386" -> "386";
+            default -> name;
+        };
         int slash = usual.indexOf('/');
         os = os.toLowerCase(Locale.ROOT);
         architecture = slash < 0 ? usual : usual.substring(0, slash);

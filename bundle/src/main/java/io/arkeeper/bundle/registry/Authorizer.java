@@ -42,13 +42,11 @@ final class Authorizer {
     /** Answers a challenge; empty without matching credentials. */
     Optional<String> answer(Challenge challenge, String repository, List<String> scopes)
             throws IOException, InterruptedException {
-        Optional<String> header =
-                switch (challenge.scheme()) {
-                    case "basic" ->
-                        credentials.filter(each -> !each.isIdentityToken()).map(Credentials::basic);
-                    case "bearer" -> Optional.of("Bearer " + token(challenge, repository, scopes));
-                    default -> Optional.empty();
-                };
+        Optional<String> header = switch (challenge.scheme()) {
+            case "basic" -> credentials.filter(each -> !each.isIdentityToken()).map(Credentials::basic);
+            case "bearer" -> Optional.of("Bearer " + token(challenge, repository, scopes));
+            default -> Optional.empty();
+        };
         header.ifPresent(value -> known.put(repository, value));
         return header;
     }

@@ -92,10 +92,11 @@ public final class RegistryCatalog {
 
         /** The size of a blob. Documents are blobs too: some clients fetch them that way. */
         Optional<Blob> blob(String digest) {
-            return digest(digest).flatMap(known -> Optional.ofNullable(blobs.get(known))
-                    .or(() -> Optional.ofNullable(documents.get(known))
-                            .map(document -> document.descriptor().size()))
-                    .map(size -> new Blob(known, size)));
+            return digest(digest)
+                    .flatMap(known -> Optional.ofNullable(blobs.get(known))
+                            .or(() -> Optional.ofNullable(documents.get(known))
+                                    .map(document -> document.descriptor().size()))
+                            .map(size -> new Blob(known, size)));
         }
 
         private static Optional<Digest> digest(String text) {

@@ -94,8 +94,9 @@ final class BundleVerifierTest {
 
                 assertThatThrownBy(() -> verify(damaged))
                         .as(item.toString())
-                        .isInstanceOfSatisfying(BundleFailure.class, e -> assertThat(e.kind())
-                                .isEqualTo(BundleFailure.Kind.NOT_VERIFIED))
+                        .isInstanceOfSatisfying(
+                                BundleFailure.class,
+                                e -> assertThat(e.kind()).isEqualTo(BundleFailure.Kind.NOT_VERIFIED))
                         .hasMessageStartingWith(damaged + ": " + item)
                         .hasMessageEndingWith("the file is damaged or was changed: copy it again");
             }

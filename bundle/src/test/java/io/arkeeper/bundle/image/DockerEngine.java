@@ -61,8 +61,9 @@ final class DockerEngine implements AutoCloseable {
                 .redirectOutput(home.resolve("slirp4netns.log").toFile())
                 .start();
         try {
-            await().atMost(TIMEOUT).until(() -> Files.readString(Path.of("/proc", pid, "net/route"))
-                    .contains("tap0\t00000000"));
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            Files.readString(Path.of("/proc", pid, "net/route")).contains("tap0\t00000000"));
             shell(command + " --network host")
                     .with(Map.of("DOCKER_BUILDKIT", "1"))
                     .in(context)

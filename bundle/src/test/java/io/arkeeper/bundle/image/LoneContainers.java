@@ -70,9 +70,10 @@ final class LoneContainers implements AutoCloseable {
         process.put("user", Map.of("uid", user, "gid", user));
         specification.putAll(Map.of("process", process, "hostname", id, "root", Map.of("path", root)));
         Path file = Files.write(work.resolve(id + ".json"), JSON.std.asBytes(specification));
-        return new Container(id, ctr.arguments("run", "--rm", "--config", file.toString(), id), () -> ctr.arguments(
-                        "images", "unmount", "--rm", root)
-                .ok());
+        return new Container(
+                id,
+                ctr.arguments("run", "--rm", "--config", file.toString(), id),
+                () -> ctr.arguments("images", "unmount", "--rm", root).ok());
     }
 
     private static String newId() {

@@ -163,8 +163,9 @@ final class LoaderTest {
         assertThatThrownBy(() -> full.load(
                         file,
                         new Loader.LoadOptions(Optional.of(LoadTarget.K3S), Optional.empty(), Optional.of(folder))))
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(BundleFailure.Kind.STORAGE))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.STORAGE))
                 .hasMessageMatching(
                         ".*/arkeeper-zookeeper-3.10.0-1.2.3.tar needs [0-9.]+ MiB, .*/k3s/images has room for 0.0 MiB; free some space or choose another directory");
         assertThat(folder).isEmptyDirectory();
@@ -226,8 +227,9 @@ final class LoaderTest {
 
     private static void assertFails(ThrowingCallable act, BundleFailure.Kind kind, String sentence) {
         assertThatThrownBy(act)
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(kind))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(kind))
                 .hasMessage(sentence);
     }
 

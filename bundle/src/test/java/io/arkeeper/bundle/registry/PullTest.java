@@ -115,8 +115,9 @@ final class PullTest {
                 && FakeRegistry.answer(exchange, 200, "another layer"));
 
         assertThatThrownBy(() -> pull("12"))
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(BundleFailure.Kind.NOT_VERIFIED))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.NOT_VERIFIED))
                 .hasMessageMatching("registry %s sent sha256:[0-9a-f]{64} for %s@%s; .*"
                         .formatted(registry.host(), REPOSITORY, layer.digest()));
         assertThat(pulled.has(layer.digest())).isFalse();
@@ -157,8 +158,9 @@ final class PullTest {
     @Test
     void aMissingImageIsReported() {
         assertThatThrownBy(() -> pull("13"))
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(BundleFailure.Kind.REGISTRY))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.REGISTRY))
                 .hasMessage(
                         "registry %s has no image base/debian under 13; check its name, or log in with docker or podman"
                                 .formatted(registry.host()));

@@ -52,8 +52,9 @@ abstract class PushFixture {
 
     static void assertFails(Act act, BundleFailure.Kind kind, String sentence) {
         assertThatThrownBy(act::run)
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(kind))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(kind))
                 .hasMessage(sentence);
     }
 

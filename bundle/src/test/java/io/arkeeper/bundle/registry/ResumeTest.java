@@ -203,8 +203,9 @@ final class ResumeTest {
         Files.write(image.blobs().path(own.digest()), new byte[(int) own.size()]);
 
         assertThatThrownBy(this::push)
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(BundleFailure.Kind.NOT_VERIFIED))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.NOT_VERIFIED))
                 .hasMessage(
                         "registry %s received data that does not match %s; the file is damaged: check it with 'bundle verify'"
                                 .formatted(registry.host(), own.digest()));

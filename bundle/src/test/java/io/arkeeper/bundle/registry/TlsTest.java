@@ -122,8 +122,9 @@ final class TlsTest {
         TestAuthority otherCa = new TestAuthority("House");
         try (FakeRegistry registry = serving(valid(otherCa, "127.0.0.1"))) {
             assertThatThrownBy(() -> ask(registry, Optional.of(caFile)))
-                    .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                            .isEqualTo(BundleFailure.Kind.REGISTRY))
+                    .isInstanceOfSatisfying(
+                            BundleFailure.class,
+                            failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.REGISTRY))
                     .hasMessageStartingWith("registry %s cannot be used: ".formatted(registry.host()));
         }
     }
@@ -133,8 +134,9 @@ final class TlsTest {
         Instant from = Instant.now().minus(YEAR.multipliedBy(2));
         try (FakeRegistry registry = serving(ca.context(ca.issue(from, YEAR, "127.0.0.1")))) {
             assertThatThrownBy(() -> ask(registry, Optional.of(caFile)))
-                    .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                            .isEqualTo(BundleFailure.Kind.REGISTRY))
+                    .isInstanceOfSatisfying(
+                            BundleFailure.class,
+                            failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.REGISTRY))
                     .hasMessageMatching(
                             "registry %s cannot be used: its certificate has expired \\(NotAfter: .*\\); renew it"
                                     .formatted(registry.host()));
@@ -215,8 +217,9 @@ final class TlsTest {
 
     private static void assertFails(ThrowingCallable act, String sentence) {
         assertThatThrownBy(act)
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(BundleFailure.Kind.REGISTRY))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.REGISTRY))
                 .hasMessage(sentence);
     }
 }

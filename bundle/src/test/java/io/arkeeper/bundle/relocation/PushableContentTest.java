@@ -158,8 +158,9 @@ final class PushableContentTest {
 
     private static void assertFails(ThrowingCallable act, BundleFailure.Kind kind, String sentence) {
         assertThatThrownBy(act)
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(kind))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(kind))
                 .hasMessage(sentence);
     }
 }

@@ -167,8 +167,9 @@ final class RegistryServerTest {
                             TokenCheck.open(),
                             RegistryServer.Limits.DEFAULT,
                             (peer, method, path, status, bytes, whole) -> {}))
-                    .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                            .isEqualTo(BundleFailure.Kind.ENVIRONMENT))
+                    .isInstanceOfSatisfying(
+                            BundleFailure.class,
+                            failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.ENVIRONMENT))
                     .hasMessage(
                             "cannot listen on %s:%d (Address already in use); give another address with --listen",
                             server.address().getHostString(), server.address().getPort());

@@ -125,8 +125,9 @@ final class ServerTlsTest {
 
         assertThatThrownBy(
                         () -> ServerTls.generated(missing, NAMES, NAMES, new SecureRandom(), InstantSource.fixed(NOW)))
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(BundleFailure.Kind.STORAGE))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.STORAGE))
                 .hasMessage(
                         "cannot write %s (there is no such file or directory); give a directory with --tls-dir, or --cert and --key",
                         missing.resolve(certificate));
@@ -138,8 +139,9 @@ final class ServerTlsTest {
 
     private static void assertRefused(ThrowingCallable act, String sentence) {
         assertThatThrownBy(act)
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(BundleFailure.Kind.BAD_INPUT))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.BAD_INPUT))
                 .hasMessage(sentence);
     }
 }

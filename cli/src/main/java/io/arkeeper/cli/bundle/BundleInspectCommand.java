@@ -101,12 +101,13 @@ final class BundleInspectCommand implements Callable<Integer> {
                         part.digest().toString())));
         text.append("%n%s".formatted(parts));
         TextTable layers = new TextTable(List.of("PLATFORM", "LAYER", "SIZE", "DIGEST"));
-        summary.images().forEach(image -> image.layers()
-                .forEach(layer -> layers.row(List.of(
-                        image.platform().toString(),
-                        layer.name(),
-                        DataSize.mebibytes(layer.bytes()),
-                        layer.digest().toString()))));
+        summary.images()
+                .forEach(image -> image.layers()
+                        .forEach(layer -> layers.row(List.of(
+                                image.platform().toString(),
+                                layer.name(),
+                                DataSize.mebibytes(layer.bytes()),
+                                layer.digest().toString()))));
         text.append("%n%s".formatted(layers));
         TextTable components = new TextTable(List.of("COMPONENT", "VERSION", "IN", "LICENCE"));
         summary.components().stream()

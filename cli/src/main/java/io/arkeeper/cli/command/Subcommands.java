@@ -65,9 +65,10 @@ public final class Subcommands {
 
     private String listByHeading(Help help) {
         Map<String, Map<String, Help>> groups = new LinkedHashMap<>();
-        help.subcommands().forEach((name, its) -> groups.computeIfAbsent(
-                        commands.get(name).heading(), first -> new LinkedHashMap<>())
-                .put(name, its));
+        help.subcommands()
+                .forEach((name, its) -> groups.computeIfAbsent(
+                                commands.get(name).heading(), first -> new LinkedHashMap<>())
+                        .put(name, its));
         StringBuilder list = new StringBuilder();
         groups.forEach((task, group) -> list.append("%n%s:%n%s".formatted(task, help.commandList(group))));
         return list.toString();

@@ -131,8 +131,9 @@ public record AddressHolderReader(Cluster cluster, String namespace) {
                 PodSpec.of(pod).nodeName(),
                 status.hostIps(),
                 since,
-                status.phase().filter(List.of("Succeeded", "Failed")::contains).map(_ -> end(status)
-                        .orElse(since)));
+                status.phase()
+                        .filter(List.of("Succeeded", "Failed")::contains)
+                        .map(_ -> end(status).orElse(since)));
     }
 
     private static Optional<Instant> end(PodStatusView status) {

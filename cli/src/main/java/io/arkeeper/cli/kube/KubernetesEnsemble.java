@@ -202,11 +202,13 @@ public final class KubernetesEnsemble implements Ensemble {
     /** With {@code auth.required}, the client's only credential may be the member's certificate, which needs TLS. */
     static List<String> argumentsForOne(Optional<MemberReport> member, int clientPort) {
         Optional<String> secure = member.filter(report -> report.auth().required())
-                .flatMap(report -> report.tls().flatMap(TlsReport::securePort).flatMap(port -> report.config().stream()
-                        .flatMap(config -> config.seats().values().stream())
-                        .filter(seat -> seat.id().value() == report.id())
-                        .map(seat -> seat.host() + ":" + port)
-                        .findFirst()));
+                .flatMap(report -> report.tls()
+                        .flatMap(TlsReport::securePort)
+                        .flatMap(port -> report.config().stream()
+                                .flatMap(config -> config.seats().values().stream())
+                                .filter(seat -> seat.id().value() == report.id())
+                                .map(seat -> seat.host() + ":" + port)
+                                .findFirst()));
         return ClientProcess.arguments(
                 secure.orElse(LOOPBACK + ":" + clientPort), ClientProcess.SESSION, secure.isPresent());
     }

@@ -226,8 +226,9 @@ public final class LocalEnsemble implements Ensemble {
 
     @Override
     public void restart(List<String> pods) {
-        read().pods().stream().filter(pod -> pods.contains(pod.pod())).forEach(pod -> pod.process()
-                .ifPresent(ProcessId::terminate));
+        read().pods().stream()
+                .filter(pod -> pods.contains(pod.pod()))
+                .forEach(pod -> pod.process().ifPresent(ProcessId::terminate));
     }
 
     @Override

@@ -104,8 +104,10 @@ public final class LocalPods implements AutoCloseable {
     public void stop() {
         requestAll(PodRunner::stop);
         Duration timeout = release.template().gracePeriod().plusSeconds(5); // until killed processes have exited
-        await("every pod has stopped", timeout, all -> all.stream()
-                .noneMatch(pod -> pod.state().hasProcess()));
+        await(
+                "every pod has stopped",
+                timeout,
+                all -> all.stream().noneMatch(pod -> pod.state().hasProcess()));
     }
 
     public String address(String pod) {

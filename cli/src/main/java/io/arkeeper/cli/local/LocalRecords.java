@@ -95,10 +95,13 @@ record LocalRecords(ReleaseName name, StateHome home) implements EnsembleRecords
         for (Tree secret : Stream.concat(
                         manifest.extras().ofKind("Secret").stream(), manifest.ofKind("Secret").stream())
                 .toList()) {
-            secrets.put(Metadata.nameOf(secret), () -> Stream.concat(
-                            new SecretView(secret).lenientValues(),
-                            new SecretView(secret).unencoded().values().stream().map(text -> text.getBytes(UTF_8)))
-                    .toList());
+            secrets.put(
+                    Metadata.nameOf(secret),
+                    () -> Stream.concat(
+                                    new SecretView(secret).lenientValues(),
+                                    new SecretView(secret)
+                                            .unencoded().values().stream().map(text -> text.getBytes(UTF_8)))
+                            .toList());
         }
         return secrets;
     }

@@ -59,8 +59,9 @@ public final class LocalStatus {
         FieldWriter fields = fields(instance.isSupervised(), directory)
                 .put("namespace", instance.namespace())
                 .put("connect", instance.connectString());
-        instance.minAvailable().ifPresent(least -> fields.put("minAvailable", least)
-                .put("disruptionsAllowed", Math.max(0, readyVoters(answers) - least)));
+        instance.minAvailable()
+                .ifPresent(least -> fields.put("minAvailable", least)
+                        .put("disruptionsAllowed", Math.max(0, readyVoters(answers) - least)));
         return new StatusReport(
                 instance.name(),
                 sentence,

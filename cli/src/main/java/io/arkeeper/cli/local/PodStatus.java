@@ -59,13 +59,15 @@ public record PodStatus(
 
     /** Either of these, in a few words. */
     public Optional<String> failure() {
-        return outOfMemory().map(OutOfMemory::summary).or(() -> permanentFailure()
-                .map(MemberExit::summary));
+        return outOfMemory()
+                .map(OutOfMemory::summary)
+                .or(() -> permanentFailure().map(MemberExit::summary));
     }
 
     /** That failure, with the member's last log message. */
     public Optional<String> failureSentence() {
-        return failure().map(summary -> "%s ended, %s (exit code %d): %s"
-                .formatted(pod, summary, lastExit.orElseThrow(), lastMessage.orElse("it logged nothing")));
+        return failure()
+                .map(summary -> "%s ended, %s (exit code %d): %s"
+                        .formatted(pod, summary, lastExit.orElseThrow(), lastMessage.orElse("it logged nothing")));
     }
 }

@@ -155,8 +155,10 @@ class BundleCommandsTest {
 
     @Test
     void inspectShowsPartsLayersAndLicences() throws IOException {
-        assertThat(run("inspect", bundle()).out().lines().map(line -> line.replaceFirst("sha256:.*", "sha256")
-                        .strip()))
+        assertThat(run("inspect", bundle())
+                        .out()
+                        .lines()
+                        .map(line -> line.replaceFirst("sha256:.*", "sha256").strip()))
                 .contains(
                         "Arkeeper 1.2.3 with ZooKeeper 3.10.0, 2026-11-23T00:00:00Z",
                         "image docker.io/arkeeper/zookeeper:3.10.0-1.2.3",

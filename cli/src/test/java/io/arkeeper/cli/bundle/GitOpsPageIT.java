@@ -159,10 +159,11 @@ final class GitOpsPageIT {
 
         assertThat(block("certificates")).contains("| kubectl create -f -");
         assertThat(secrets).contains("# A rendering without access to the cluster makes a new CA each time");
-        assertThat(RenderedManifest.of(secrets).ofKind("Secret")).hasSize(3).allSatisfy(secret -> assertThat(
-                        secret.tree("metadata").textsByKey("annotations"))
-                .containsEntry("argocd.argoproj.io/sync-options", "Prune=false,Delete=false")
-                .containsEntry("kustomize.toolkit.fluxcd.io/prune", "disabled"));
+        assertThat(RenderedManifest.of(secrets).ofKind("Secret"))
+                .hasSize(3)
+                .allSatisfy(secret -> assertThat(secret.tree("metadata").textsByKey("annotations"))
+                        .containsEntry("argocd.argoproj.io/sync-options", "Prune=false,Delete=false")
+                        .containsEntry("kustomize.toolkit.fluxcd.io/prune", "disabled"));
         assertThat(rendered).contains("ARKEEPER_TLS_ENABLED").doesNotContain("kind: Secret");
         assertThat(follow("render")).isEqualTo(rendered);
     }

@@ -42,8 +42,9 @@ final class ServeCommandTest {
                 .start(() -> ended.complete(
                         run(out, file.toString(), "--listen=127.0.0.1:0", "--plain-http", "--token-file=" + token())));
         try (HttpClient client = HttpClient.newHttpClient()) {
-            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> out.toString()
-                    .contains("Then: helm install"));
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> out.toString().contains("Then: helm install"));
             Matcher port = PORT.matcher(out.toString());
             assertThat(port.find()).isTrue();
             HttpRequest.Builder request = HttpRequest.newBuilder(

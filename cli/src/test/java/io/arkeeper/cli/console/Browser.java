@@ -142,9 +142,10 @@ final class Browser implements AutoCloseable {
     }
 
     void awaitText(String selector, String... parts) {
-        await(selector).atMost(DEADLINE).untilAsserted(() -> assertThat(text(selector))
-                .as(() -> text("body"))
-                .contains(parts));
+        await(selector)
+                .atMost(DEADLINE)
+                .untilAsserted(
+                        () -> assertThat(text(selector)).as(() -> text("body")).contains(parts));
     }
 
     void click(String selector) {

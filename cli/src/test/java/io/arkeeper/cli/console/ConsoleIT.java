@@ -270,10 +270,11 @@ final class ConsoleIT {
 
         assertThat(Run.of(cli, "application", "list").out().replaceAll(" +", " "))
                 .contains("kafka /kafka enforce yes 1 of 4 18 B 25% yes", " as kafka /kafka/other");
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                        Run.of(cli, "history", "/impostor").out())
-                .contains(" as digest:kafka")
-                .doesNotContain("application"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> assertThat(Run.of(cli, "history", "/impostor").out())
+                                .contains(" as digest:kafka")
+                                .doesNotContain("application"));
         assertThat(Run.of(cli, "history", "/kafka/topic").out())
                 .contains(" as digest:kafka,sasl:kafka [application kafka]");
         browser.open(console.view("data?path=/kafka/topic&tab=history"));

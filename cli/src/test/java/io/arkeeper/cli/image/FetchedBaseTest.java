@@ -53,8 +53,9 @@ final class FetchedBaseTest {
             strings = {"base.tar", "/no/base.tar", "debian", "debian:12", "own/base:12", "registry.example.com/base"})
     void anythingElseIsRefused(String text) {
         assertThatThrownBy(() -> FetchedBase.of(request(Path.of(text)), Map.of()))
-                .isInstanceOfSatisfying(BundleFailure.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(BundleFailure.Kind.BAD_INPUT))
+                .isInstanceOfSatisfying(
+                        BundleFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(BundleFailure.Kind.BAD_INPUT))
                 .hasMessage(
                         "--base is '%s', expected a file or an image with its registry; use base.tar or registry.example.com/debian:12"
                                 .formatted(text));

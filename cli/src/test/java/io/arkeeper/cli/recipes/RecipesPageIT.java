@@ -118,8 +118,10 @@ final class RecipesPageIT {
         try (Driver program = Driver.start(recipe, OTHER, ensemble, directory.resolve(OTHER + "-" + recipe))) {
             program.begin(1);
 
-            program.awaitThat("members refuse it", () -> ensemble.refusalsOf(OTHER).stream()
-                    .anyMatch(refusal -> refusal.enforced() && isAtThePathOf(recipe, refusal)));
+            program.awaitThat(
+                    "members refuse it",
+                    () -> ensemble.refusalsOf(OTHER).stream()
+                            .anyMatch(refusal -> refusal.enforced() && isAtThePathOf(recipe, refusal)));
             program.awaitThat(
                     "it reports that", () -> program.output().matches("(?s).*(NoAuth|NOAUTH|Not authenticated).*"));
             assertThat(program.hasDone(1)).isFalse();

@@ -159,8 +159,10 @@ final class SharedEnsemble {
     private PodStatus awaitNextProcess(PodStatus before) {
         return await()
                 .atMost(DEADLINE)
-                .until(this::pods, all -> all.stream()
-                        .allMatch(pod -> pod.isReady() && !pod.process().equals(before.process())))
+                .until(
+                        this::pods,
+                        all -> all.stream()
+                                .allMatch(pod -> pod.isReady() && !pod.process().equals(before.process())))
                 .stream()
                 .filter(pod -> pod.pod().equals(before.pod()))
                 .findAny()

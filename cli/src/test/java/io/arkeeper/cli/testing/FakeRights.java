@@ -36,8 +36,8 @@ final class FakeRights {
             return Optional.of(Tree.of(path, Map.of("status", Map.of("allowed", extra.contains(right(asked))))));
         }
         if (path.endsWith("/selfsubjectreviews")) {
-            return Optional.of(
-                    Tree.of(path, Map.of("status", Map.of("userInfo", Map.of("username", "jane\n@example.com")))));
+            return Optional.of(Tree.of(
+                    path, Map.of("status", Map.of("userInfo", Map.of("username", "jane\n@example.com")))));
         }
         return Optional.empty();
     }

@@ -190,14 +190,12 @@ public final class StandInServer implements AutoCloseable {
         if (fault == Fault.LOST) {
             return false;
         }
-        Reply reply =
-                switch (fault) {
-                    case null -> real.orElseThrow();
-                    case THROTTLED ->
-                        Reply.failure(429, "TooManyRequests", "Too many requests, please try again later.");
-                    case UNAVAILABLE -> Reply.failure(503, "ServiceUnavailable", "no healthy upstream");
-                    default -> Reply.failure(500, "InternalError", "etcdserver: request timed out");
-                };
+        Reply reply = switch (fault) {
+            case null -> real.orElseThrow();
+            case THROTTLED -> Reply.failure(429, "TooManyRequests", "Too many requests, please try again later.");
+            case UNAVAILABLE -> Reply.failure(503, "ServiceUnavailable", "no healthy upstream");
+            default -> Reply.failure(500, "InternalError", "etcdserver: request timed out");
+        };
         out.write(bytes(reply, request, fault == Fault.THROTTLED ? "Retry-After: 0\r\n" : ""));
         return true;
     }

@@ -121,12 +121,13 @@ public final class OldSettings {
 
     /** Since ZooKeeper 3.10 it may follow a second semicolon in the servers' lines. */
     public Optional<String> secureClientPort() {
-        return text("secureClientPort").or(() -> keys.entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith("server."))
-                .map(entry -> entry.getValue().split(";"))
-                .filter(parts -> parts.length == 3)
-                .map(parts -> parts[2].substring(parts[2].lastIndexOf(':') + 1))
-                .findFirst());
+        return text("secureClientPort")
+                .or(() -> keys.entrySet().stream()
+                        .filter(entry -> entry.getKey().startsWith("server."))
+                        .map(entry -> entry.getValue().split(";"))
+                        .filter(parts -> parts.length == 3)
+                        .map(parts -> parts[2].substring(parts[2].lastIndexOf(':') + 1))
+                        .findFirst());
     }
 
     /** What clients may miss at the new members, a sentence each. */

@@ -76,10 +76,11 @@ public record DatabaseState(
 
     /** When the last restorable transaction was made, where a log still has it. */
     public Optional<Instant> lastAt() {
-        return history.lastAt().or(() -> runs().stream()
-                .filter(run -> run.last() == restorable())
-                .findFirst()
-                .map(ZxidRun::lastAt));
+        return history.lastAt()
+                .or(() -> runs().stream()
+                        .filter(run -> run.last() == restorable())
+                        .findFirst()
+                        .map(ZxidRun::lastAt));
     }
 
     /** The highest zxid in the logs that were read; 0 for none. */

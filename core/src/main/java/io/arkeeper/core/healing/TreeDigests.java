@@ -21,8 +21,9 @@ public record TreeDigests(String lineage, long epoch, Map<String, String> byZxid
     /** Whether the trees differed at a zxid of the same term. */
     boolean contradicts(TreeDigests other) {
         return epoch == other.epoch
-                && byZxid.entrySet().stream().anyMatch(own -> !other.byZxid
-                        .getOrDefault(own.getKey(), own.getValue())
-                        .equals(own.getValue()));
+                && byZxid.entrySet().stream()
+                        .anyMatch(own -> !other.byZxid
+                                .getOrDefault(own.getKey(), own.getValue())
+                                .equals(own.getValue()));
     }
 }

@@ -75,8 +75,10 @@ final class Reasons {
         EnsembleConfig config = view.config();
         EnsembleConfig wanted = view.wanted();
         List<String> reasons = new ArrayList<>();
-        wanted.seats().keySet().forEach(id -> view.refusal(id)
-                .ifPresent(reason -> reasons.add(name(view, id) + " must not join: " + reason)));
+        wanted.seats()
+                .keySet()
+                .forEach(id -> view.refusal(id)
+                        .ifPresent(reason -> reasons.add(name(view, id) + " must not join: " + reason)));
         List<MemberId> voteless = wanted.voters().stream()
                 .filter(id -> !config.isVoter(id) && view.refusal(id).isEmpty())
                 .toList();

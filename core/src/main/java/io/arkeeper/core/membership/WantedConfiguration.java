@@ -41,14 +41,13 @@ public record WantedConfiguration(Optional<EnsembleConfig> wanted, String reason
 
     private static WantedConfiguration sized(
             Topology topology, EnsembleConfig now, int servers, Scale observers, String source) {
-        int observing =
-                switch (observers) {
-                    case Scale.Deleted deleted -> 0;
-                    case Scale.Replicas(int count) -> count;
-                    case Scale.Unknown unknown -> topology.observers();
-                    case Scale.Unanswered unanswered ->
-                        Math.max(topology.observers(), now.observers().size());
-                };
+        int observing = switch (observers) {
+            case Scale.Deleted deleted -> 0;
+            case Scale.Replicas(int count) -> count;
+            case Scale.Unknown unknown -> topology.observers();
+            case Scale.Unanswered unanswered ->
+                Math.max(topology.observers(), now.observers().size());
+        };
         try {
             Topology sized = topology.withServers(servers).withObservers(observing);
             return new WantedConfiguration(

@@ -176,9 +176,10 @@ public sealed interface RecoveryPlan {
 
         /** The volumes that may belong to the same ensemble as the one the operator named; all if none is named. */
         private List<DiskSummary> sameEnsemble() {
-            Optional<DiskSummary> named = choices.from().flatMap(pod -> disks.stream()
-                    .filter(disk -> disk.pod().equals(pod))
-                    .findFirst());
+            Optional<DiskSummary> named = choices.from()
+                    .flatMap(pod -> disks.stream()
+                            .filter(disk -> disk.pod().equals(pod))
+                            .findFirst());
             return named.isEmpty()
                     ? disks
                     : disks.stream()

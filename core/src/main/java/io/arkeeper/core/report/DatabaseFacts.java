@@ -58,7 +58,9 @@ public record DatabaseFacts(
     }
 
     public Optional<String> firstDamage() {
-        return findings.stream().filter(Place::damage).findFirst().map(first -> "%s at byte %s: %s"
-                .formatted(first.file(), first.offset(), first.what()));
+        return findings.stream()
+                .filter(Place::damage)
+                .findFirst()
+                .map(first -> "%s at byte %s: %s".formatted(first.file(), first.offset(), first.what()));
     }
 }

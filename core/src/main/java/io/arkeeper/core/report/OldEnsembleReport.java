@@ -81,11 +81,17 @@ public record OldEnsembleReport(
 
     static OldEnsembleReport from(Tree fields) {
         Tree states = fields.requiredTree("servers");
-        Map<Long, OldState> servers = fields.parse("servers", "states by id", () -> states.keys().stream()
-                .collect(Collectors.toMap(Long::valueOf, id -> states.constant(id, OldState.class))));
-        Set<Long> voters = fields.parse("voters", "ids", () -> fields.items("voters").stream()
-                .map(id -> Long.valueOf(id.toString()))
-                .collect(Collectors.toSet()));
+        Map<Long, OldState> servers = fields.parse(
+                "servers",
+                "states by id",
+                () -> states.keys().stream()
+                        .collect(Collectors.toMap(Long::valueOf, id -> states.constant(id, OldState.class))));
+        Set<Long> voters = fields.parse(
+                "voters",
+                "ids",
+                () -> fields.items("voters").stream()
+                        .map(id -> Long.valueOf(id.toString()))
+                        .collect(Collectors.toSet()));
         return fields.as(OldEnsembleReport.class, Map.of("servers", servers, "voters", voters));
     }
 }

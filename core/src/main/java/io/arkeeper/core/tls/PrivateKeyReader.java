@@ -53,12 +53,11 @@ public final class PrivateKeyReader {
     public static boolean belongTogether(PrivateKey key, X509Certificate certificate) {
         try {
             byte[] something = {1, 2, 3};
-            String algorithm =
-                    switch (key.getAlgorithm()) {
-                        case "RSA" -> "SHA256withRSA";
-                        case "EC" -> "SHA256withECDSA";
-                        default -> "EdDSA";
-                    };
+            String algorithm = switch (key.getAlgorithm()) {
+                case "RSA" -> "SHA256withRSA";
+                case "EC" -> "SHA256withECDSA";
+                default -> "EdDSA";
+            };
             Signature signature = Signature.getInstance(algorithm);
             signature.initSign(key);
             signature.update(something);

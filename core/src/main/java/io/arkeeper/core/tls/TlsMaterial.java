@@ -144,9 +144,10 @@ public record TlsMaterial(List<X509Certificate> chain, PrivateKey key, List<X509
 
     /** Whether one of these CAs is trusted. A renewed certificate with the same name and key is the same CA. */
     public boolean trustsAnyOf(List<X509Certificate> others) {
-        return authorities.stream().anyMatch(own -> others.stream()
-                .anyMatch(other -> own.getPublicKey().equals(other.getPublicKey())
-                        && Objects.equals(own.getSubjectX500Principal(), other.getSubjectX500Principal())));
+        return authorities.stream()
+                .anyMatch(own -> others.stream()
+                        .anyMatch(other -> own.getPublicKey().equals(other.getPublicKey())
+                                && Objects.equals(own.getSubjectX500Principal(), other.getSubjectX500Principal())));
     }
 
     /** The certificate's serial number in hexadecimal, to find it in other tools. */

@@ -57,10 +57,11 @@ final class SwitchPlannerTest {
     void membersAreHeldOnlyAfterTheEnd(
             String servers, boolean linked, Coverage coverage, String byUser, String byCommand) {
         AdoptionReport each = following(Seen.old(servers, linked, coverage));
-        assertThat(Stream.of(OldEnd.ALL_STOPPED, OldEnd.MAJORITY_STOPPED).map(end -> new SwitchPlanner(end, false)
-                        .next(Seen.state(each, each, each))
-                        .getClass()
-                        .getSimpleName()))
+        assertThat(Stream.of(OldEnd.ALL_STOPPED, OldEnd.MAJORITY_STOPPED)
+                        .map(end -> new SwitchPlanner(end, false)
+                                .next(Seen.state(each, each, each))
+                                .getClass()
+                                .getSimpleName()))
                 .containsExactly(byUser, byCommand);
     }
 

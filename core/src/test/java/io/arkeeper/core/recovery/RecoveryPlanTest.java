@@ -120,10 +120,12 @@ final class RecoveryPlanTest {
         assertThat(RecoveryPlan.of(members, NO_CHOICES, new Unapplied(failures, Optional.of(7L))))
                 .isEqualTo(refused);
         assertThat(RecoveryPlan.of(members, accepts, new Unapplied(failures, Optional.of(7L))))
-                .isInstanceOfSatisfying(RecoveryPlan.Reform.class, reform -> assertThat(reform.losses())
-                        .singleElement()
-                        .asString()
-                        .startsWith("transaction 0x7 and 1 later one"));
+                .isInstanceOfSatisfying(
+                        RecoveryPlan.Reform.class,
+                        reform -> assertThat(reform.losses())
+                                .singleElement()
+                                .asString()
+                                .startsWith("transaction 0x7 and 1 later one"));
     }
 
     @Test
@@ -150,8 +152,9 @@ final class RecoveryPlanTest {
         SortedMap<String, DiskReport> members = members(EMPTY, EMPTY, new Holds(voters, false));
         members.put(ahead.pod(), new Holds(ahead, false));
 
-        assertThat(plan(members, NO_CHOICES)).isInstanceOfSatisfying(Refuse.class, refuse -> assertThat(refuse.kind())
-                .isEqualTo(Why.CHOICE_MISSING));
+        assertThat(plan(members, NO_CHOICES))
+                .isInstanceOfSatisfying(
+                        Refuse.class, refuse -> assertThat(refuse.kind()).isEqualTo(Why.CHOICE_MISSING));
         assertThat(plan(members, accepting("zk-2"))).isInstanceOfSatisfying(Reform.class, reform -> {
             assertThat(reform.from()).isEqualTo(voters);
             assertThat(reform.setAside()).containsExactly(ahead);
@@ -168,8 +171,9 @@ final class RecoveryPlanTest {
         SortedMap<String, DiskReport> members = members(EMPTY, EMPTY, EMPTY);
         members.put("zk-observer-0", new Holds(observing(E1), false));
 
-        assertThat(plan(members, NO_CHOICES)).isInstanceOfSatisfying(Refuse.class, refuse -> assertThat(refuse.kind())
-                .isEqualTo(Why.NOTHING_LEFT));
+        assertThat(plan(members, NO_CHOICES))
+                .isInstanceOfSatisfying(
+                        Refuse.class, refuse -> assertThat(refuse.kind()).isEqualTo(Why.NOTHING_LEFT));
     }
 
     private static DiskSummary observing(long zxid) {

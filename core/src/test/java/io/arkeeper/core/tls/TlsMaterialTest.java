@@ -214,11 +214,13 @@ class TlsMaterialTest {
 
         assertThat(both.validUntil()).isEqualTo(both.life().until());
         assertThat(both.problems(List.of(HOST), now)).isEmpty();
-        assertThat(both.warning(now)).hasValueSatisfying(sentence -> assertThat(sentence)
-                .startsWith("the CA CN=Former in ca.crt expires in 9 days, at ")
-                .endsWith("; remove it once no certificate that it signed is in use"));
-        assertThat(both.warning(now.plus(DAY.multipliedBy(12)))).hasValueSatisfying(sentence -> assertThat(sentence)
-                .startsWith("the CA CN=Former in ca.crt expired at "));
+        assertThat(both.warning(now))
+                .hasValueSatisfying(sentence -> assertThat(sentence)
+                        .startsWith("the CA CN=Former in ca.crt expires in 9 days, at ")
+                        .endsWith("; remove it once no certificate that it signed is in use"));
+        assertThat(both.warning(now.plus(DAY.multipliedBy(12))))
+                .hasValueSatisfying(
+                        sentence -> assertThat(sentence).startsWith("the CA CN=Former in ca.crt expired at "));
     }
 
     @Test

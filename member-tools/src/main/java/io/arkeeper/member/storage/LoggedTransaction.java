@@ -71,16 +71,15 @@ public record LoggedTransaction(Position position, long session, List<Step> step
     }
 
     static Record read(Txn part) throws IOException {
-        Record record =
-                switch (part.getType()) {
-                    case OpCode.create, OpCode.create2 -> new CreateTxn();
-                    case OpCode.createContainer -> new CreateContainerTxn();
-                    case OpCode.createTTL -> new CreateTTLTxn();
-                    case OpCode.delete, OpCode.deleteContainer -> new DeleteTxn();
-                    case OpCode.setData -> new SetDataTxn();
-                    case OpCode.check -> new CheckVersionTxn();
-                    default -> throw new IOException("a multi has an operation of the unknown type " + part.getType());
-                };
+        Record record = switch (part.getType()) {
+            case OpCode.create, OpCode.create2 -> new CreateTxn();
+            case OpCode.createContainer -> new CreateContainerTxn();
+            case OpCode.createTTL -> new CreateTTLTxn();
+            case OpCode.delete, OpCode.deleteContainer -> new DeleteTxn();
+            case OpCode.setData -> new SetDataTxn();
+            case OpCode.check -> new CheckVersionTxn();
+            default -> throw new IOException("a multi has an operation of the unknown type " + part.getType());
+        };
         return RequestRecord.fromBytes(part.getData()).readRecord(() -> record);
     }
 

@@ -134,9 +134,10 @@ final class HistoryGapsIT {
 
         assertThat(read.zxids()).containsExactly(good, last);
         assertThat(read.gaps())
-                .extracting(Gap::kind, gap -> gap.after().orElseThrow().zxid(), gap -> gap.until()
-                        .orElseThrow()
-                        .zxid())
+                .extracting(
+                        Gap::kind,
+                        gap -> gap.after().orElseThrow().zxid(),
+                        gap -> gap.until().orElseThrow().zxid())
                 .containsExactly(tuple(Gap.Kind.MISSING, good, resumed));
     }
 
@@ -150,9 +151,10 @@ final class HistoryGapsIT {
         long last = write();
 
         assertThat(read().zxids()).containsExactly(last);
-        assertThat(read().gaps()).singleElement().satisfies(gap -> assertThat(gap.sentence())
-                .startsWith("Changes before")
-                .contains("snapshots/"));
+        assertThat(read().gaps())
+                .singleElement()
+                .satisfies(gap ->
+                        assertThat(gap.sentence()).startsWith("Changes before").contains("snapshots/"));
     }
 
     @Test

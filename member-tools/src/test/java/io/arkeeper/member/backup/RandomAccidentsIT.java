@@ -144,12 +144,11 @@ final class RandomAccidentsIT {
         List<Long> sessions = List.of(clients.open(), clients.open(), clients.open());
         for (int next = 0; next < doomed.size(); ) {
             int end = Math.min(doomed.size(), next + (deleter == Deleter.MULTIS ? 1 + random.nextInt(5) : 1));
-            long session =
-                    switch (deleter) {
-                        case ONE_SESSION, MULTIS -> sessions.getFirst();
-                        case SESSION_FOR_EACH -> clients.open();
-                        case PARALLEL_SESSIONS -> pick(sessions);
-                    };
+            long session = switch (deleter) {
+                case ONE_SESSION, MULTIS -> sessions.getFirst();
+                case SESSION_FOR_EACH -> clients.open();
+                case PARALLEL_SESSIONS -> pick(sessions);
+            };
             clients.run(
                     session, doomed.subList(next, end).stream().map(Op::delete).toList());
             next = end;

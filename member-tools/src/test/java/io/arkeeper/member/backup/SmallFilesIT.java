@@ -136,8 +136,11 @@ final class SmallFilesIT {
 
     private void assertRestorable() throws IOException {
         Archive archive = new Archive(bucket, new Keys(Optional.empty(), List.of()));
-        ReplayedTree tree = Replay.to(new Moment.Latest(), archive, archive.catalog(), said -> assertThat(said)
-                        .startsWith("replaying"))
+        ReplayedTree tree = Replay.to(
+                        new Moment.Latest(),
+                        archive,
+                        archive.catalog(),
+                        said -> assertThat(said).startsWith("replaying"))
                 .tree();
         assertThat(written.keySet())
                 .allMatch(path -> Arrays.equals(tree.znode(path).orElseThrow().data(), written.get(path)));
@@ -160,10 +163,11 @@ final class SmallFilesIT {
 
         long small = write(10);
         long large = write(200_000);
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(archiver.state().flatMap(BackupReport::problem))
-                .get()
-                .asString()
-                .contains("HTTP 413", "client_max_body_size"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(archiver.state().flatMap(BackupReport::problem))
+                        .get()
+                        .asString()
+                        .contains("HTTP 413", "client_max_body_size"));
         assertThat(archiver.archivedZxid()).isEqualTo(small);
 
         limit = Integer.MAX_VALUE;

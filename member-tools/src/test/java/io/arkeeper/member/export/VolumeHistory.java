@@ -206,18 +206,17 @@ final class VolumeHistory {
         int kind = children.isEmpty() ? 9 : random.nextInt(10);
         String path = "/" + (kind < 2 ? children.get(random.nextInt(children.size())) : Zxid.text(next));
         int type = kind == 0 ? OpCode.delete : kind == 1 ? OpCode.setData : OpCode.create;
-        Record txn =
-                switch (kind) {
-                    case 0 -> new DeleteTxn(path);
-                    case 1 -> new SetDataTxn(path, data, 1);
-                    default ->
-                        new CreateTxn(
-                                path,
-                                data,
-                                Ids.OPEN_ACL_UNSAFE,
-                                false,
-                                tree.getNode("/").stat.getCversion() + 1);
-                };
+        Record txn = switch (kind) {
+            case 0 -> new DeleteTxn(path);
+            case 1 -> new SetDataTxn(path, data, 1);
+            default ->
+                new CreateTxn(
+                        path,
+                        data,
+                        Ids.OPEN_ACL_UNSAFE,
+                        false,
+                        tree.getNode("/").stat.getCversion() + 1);
+        };
         return new Request(new TxnHeader(7, 1, next, 1_000_000 + trees.size(), type), txn, null);
     }
 

@@ -50,11 +50,13 @@ public final class KnownApplications implements EnforcedApplications {
      * @throws InvalidSetting if the applications cannot be used
      */
     static KnownApplications open(Path config, Optional<Path> secret) {
-        return new KnownApplications(() -> read(config.resolve(Applications.FILE)), () -> secret.filter(Files::exists)
-                .map(directory -> new MountedKeys(directory).read())
-                .filter(keys -> !keys.isEmpty())
-                .map(Passwords::parse)
-                .orElse(NO_PASSWORDS));
+        return new KnownApplications(
+                () -> read(config.resolve(Applications.FILE)),
+                () -> secret.filter(Files::exists)
+                        .map(directory -> new MountedKeys(directory).read())
+                        .filter(keys -> !keys.isEmpty())
+                        .map(Passwords::parse)
+                        .orElse(NO_PASSWORDS));
     }
 
     /** None if the file does not exist. */

@@ -300,11 +300,14 @@ public final class Archiver implements LogReaders, AutoCloseable {
     }
 
     private Optional<String> verificationProblem(SnapshotScheduler state) {
-        return verifying.problem().filter(_ -> needsVerification(state)).or(() -> state.lastVerification()
-                .filter(last -> !last.passed())
-                .map(last ->
-                        "the verification of %s found damage in the backup; run 'arkeeper backup verify' to check the snapshot that followed"
-                                .formatted(last.at())));
+        return verifying
+                .problem()
+                .filter(_ -> needsVerification(state))
+                .or(() -> state.lastVerification()
+                        .filter(last -> !last.passed())
+                        .map(last ->
+                                "the verification of %s found damage in the backup; run 'arkeeper backup verify' to check the snapshot that followed"
+                                        .formatted(last.at())));
     }
 
     /** Call it after the server has stopped. */

@@ -80,7 +80,8 @@ final class SampleHistory {
     }
 
     private static Optional<Sample> nearest(List<Sample> among, Instant time) {
-        return among.stream().min(Comparator.comparing(sample -> Duration.between(sample.at(), time)
-                .abs()));
+        return among.stream()
+                .min(Comparator.comparing(
+                        sample -> Duration.between(sample.at(), time).abs()));
     }
 }

@@ -72,11 +72,13 @@ public final class RoomForRepair {
                 tree,
                 new RestoreFiles(paths).preparedBytes(),
                 tellsSize ? OptionalLong.of(data.freeBytes() - 2 * data.reserve()) : OptionalLong.empty(),
-                readOnly().or(() -> spaces.stream()
-                        .skip(1)
-                        .filter(log -> !log.mayStart(0).yes())
-                        .map(log -> "the volume of %s is full; enlarge it, or free space on it".formatted(log.volume()))
-                        .findFirst()),
+                readOnly()
+                        .or(() -> spaces.stream()
+                                .skip(1)
+                                .filter(log -> !log.mayStart(0).yes())
+                                .map(log -> "the volume of %s is full; enlarge it, or free space on it"
+                                        .formatted(log.volume()))
+                                .findFirst()),
                 Optional.of(
                                 "the copy of its database and a new snapshot take %s, and %s has room for %s; enlarge the volume, or free space on it"
                                         .formatted(new DataSize(least), data.volume(), new DataSize(free)))

@@ -146,9 +146,10 @@ public final class FileCheck implements AutoCloseable {
             return first;
         }
         stop.pause(TURN_INTERVAL); // a purge, a new epoch or a write in progress can look like damage
-        return read(live).map(second -> second.stream()
-                .filter(found -> first.get().stream().anyMatch(found::repeats))
-                .toList());
+        return read(live)
+                .map(second -> second.stream()
+                        .filter(found -> first.get().stream().anyMatch(found::repeats))
+                        .toList());
     }
 
     /** Empty while a read error may pass, or files are missing, which {@link MissingFileCheck} repairs. */

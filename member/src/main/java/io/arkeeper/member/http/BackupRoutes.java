@@ -60,8 +60,9 @@ record BackupRoutes(MemberParts member, RestoreRequests restores) {
         List<String> predecessors =
                 member.server().map(EmbeddedServer::predecessors).orElse(List.of());
         AcceptedClients accepted = AcceptedClients.of(
-                member.auth(), member.settings().tls(), member.tls().map(tls -> tls.store()
-                        .material()));
+                member.auth(),
+                member.settings().tls(),
+                member.tls().map(tls -> tls.store().material()));
         return HttpAnswer.json(JSON.std.asString(restores.programContext(predecessors)
                 .put("txnLog", member.settings().txnLog().map(Path::toString))
                 .put("saslUsers", member.auth().saslUsers()) // for programs before version 0.5.0

@@ -83,13 +83,12 @@ final class EnsembleReporter {
     }
 
     private static String kind(MembershipStep step) {
-        Class<?> type =
-                switch (step) {
-                    case Add add -> Add.class;
-                    case Remove remove -> Remove.class;
-                    case Wait wait -> Wait.class;
-                    case Settled settled -> Settled.class;
-                };
+        Class<?> type = switch (step) {
+            case Add add -> Add.class;
+            case Remove remove -> Remove.class;
+            case Wait wait -> Wait.class;
+            case Settled settled -> Settled.class;
+        };
         return type.getSimpleName().toLowerCase(Locale.ROOT);
     }
 

@@ -111,9 +111,14 @@ public final class MemberHttp implements AutoCloseable {
         MemberSettings settings = member.settings();
         BindAddresses ports = new BindAddresses(settings);
         Health health = new Health(member::status, System::nanoTime);
-        ReadyAnswer ready = new ReadyAnswer(health::ready, longest -> member.context()
-                .status()
-                .await(status -> !status.state().mayServe() || health.ready().yes(), longest));
+        ReadyAnswer ready = new ReadyAnswer(
+                health::ready,
+                longest -> member.context()
+                        .status()
+                        .await(
+                                status -> !status.state().mayServe()
+                                        || health.ready().yes(),
+                                longest));
         MemberReporter report = new MemberReporter(member, health, startedAt, InstantSource.system());
         refused = metrics.counts("arkeeper_http_refused_total", "Requests that were refused", "port", "status");
         unread = metrics.counts("arkeeper_http_unread_total", "Connections without a readable request", "port");
@@ -136,17 +141,19 @@ public final class MemberHttp implements AutoCloseable {
         Routes.Handler all = body -> HttpAnswer.json(ensemble.json());
         open.on("GET", MemberReport.PATH, inPlaintext(member, self))
                 .on("GET", EnsembleReport.PATH, inPlaintext(member, all));
-        secure = member.tls().map(tls -> new Routes(
-                        "httpsPort",
-                        ports.open(tls.port()),
-                        Optional.of(new Routes.Encryption(
-                                tls.store().members(),
-                                BlockedAddresses.of(settings.zooCfg().limits().malformedPerSecond()),
-                                () -> blocked.add(1))),
-                        refusals("httpsPort"),
-                        unread("httpsPort"))
-                .on("GET", MemberReport.PATH, self)
-                .on("GET", EnsembleReport.PATH, all));
+        secure = member.tls()
+                .map(tls -> new Routes(
+                                "httpsPort",
+                                ports.open(tls.port()),
+                                Optional.of(new Routes.Encryption(
+                                        tls.store().members(),
+                                        BlockedAddresses.of(
+                                                settings.zooCfg().limits().malformedPerSecond()),
+                                        () -> blocked.add(1))),
+                                refusals("httpsPort"),
+                                unread("httpsPort"))
+                        .on("GET", MemberReport.PATH, self)
+                        .on("GET", EnsembleReport.PATH, all));
         control = new Routes(
                         "controlPort",
                         ports.loopback(settings.topology().ports().control()),

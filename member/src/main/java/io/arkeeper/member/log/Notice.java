@@ -15,11 +15,10 @@ public record Notice(boolean isWarning, String reason, String message) {
     }
 
     public static Notice of(Change change) {
-        String reason =
-                switch (change) {
-                    case MembershipStep.Add _ -> "MemberAdded";
-                    case MembershipStep.Remove _ -> "MemberRemoved";
-                };
+        String reason = switch (change) {
+            case MembershipStep.Add _ -> "MemberAdded";
+            case MembershipStep.Remove _ -> "MemberRemoved";
+        };
         return new Notice(false, reason, change.reason());
     }
 }

@@ -31,11 +31,15 @@ public final class ApplicationMetrics {
             Metrics metrics, Supplier<List<State>> states, ToLongFunction<RefusalLog.Kind> refusals) {
         ApplicationMetrics all = new ApplicationMetrics(metrics, states);
         all.gauge("znodes", "Znodes below an application's path", state -> Optional.of(state.znodes()));
-        all.gauge("znodes_limit", "Znodes that its quota allows", state -> state.application()
-                .maxZnodes());
+        all.gauge(
+                "znodes_limit",
+                "Znodes that its quota allows",
+                state -> state.application().maxZnodes());
         all.gauge("bytes", "Paths and data of an application's znodes", state -> Optional.of(state.bytes()));
-        all.gauge("bytes_limit", "Bytes that its quota allows", state -> state.application()
-                .maxBytes());
+        all.gauge(
+                "bytes_limit",
+                "Bytes that its quota allows",
+                state -> state.application().maxBytes());
         all.gauge(
                 "enforced",
                 "1 if this member enforces the application, 0 if it only reports",
@@ -53,8 +57,9 @@ public final class ApplicationMetrics {
             Map<List<String>, Long> values = new HashMap<>();
             states.get().stream()
                     .sorted(Comparator.comparing(state -> !state.application().removed()))
-                    .forEach(state -> values.compute(List.of(state.application().name()), (_, _) -> value.apply(state)
-                            .orElse(null)));
+                    .forEach(state -> values.compute(
+                            List.of(state.application().name()),
+                            (_, _) -> value.apply(state).orElse(null)));
             return values;
         });
     }

@@ -48,14 +48,19 @@ public final class BackupMetrics {
     }
 
     private void time(String name, String help, Function<BackupReport, Optional<Instant>> time) {
-        gauge(name, help + ", or 0", now -> time.apply(now)
-                .map(Instant::getEpochSecond)
-                .orElse(0L));
+        gauge(
+                name,
+                help + ", or 0",
+                now -> time.apply(now).map(Instant::getEpochSecond).orElse(0L));
     }
 
     private void gauge(String name, String help, Function<BackupReport, Number> value) {
-        metrics.gauge(name, help, List.of(), () -> state.get()
-                .map(now -> Map.of(List.<String>of(), value.apply(now)))
-                .orElse(Map.of()));
+        metrics.gauge(
+                name,
+                help,
+                List.of(),
+                () -> state.get()
+                        .map(now -> Map.of(List.<String>of(), value.apply(now)))
+                        .orElse(Map.of()));
     }
 }

@@ -19,7 +19,8 @@ public final class Counts {
     }
 
     Map<List<String>, Long> read() {
-        return counts.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, count -> count.getValue()
-                .sum()));
+        return counts.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, count -> count.getValue().sum()));
     }
 }

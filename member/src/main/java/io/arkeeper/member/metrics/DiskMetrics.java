@@ -28,7 +28,10 @@ public final class DiskMetrics {
             String help,
             Supplier<List<DiskSpace>> spaces,
             Function<DiskSpace, Number> value) {
-        metrics.gauge(name, help, List.of("volume"), () -> spaces.get().stream()
-                .collect(Collectors.toMap(space -> List.of(space.volume()), value)));
+        metrics.gauge(
+                name,
+                help,
+                List.of("volume"),
+                () -> spaces.get().stream().collect(Collectors.toMap(space -> List.of(space.volume()), value)));
     }
 }

@@ -58,8 +58,10 @@ public final class LoadMetrics {
                         .flatMap(report -> report.sequenceCounters().stream().limit(1))
                         .collect(Collectors.toMap(high -> List.of(high.path()), SequenceCounter::usedRatio)));
         metrics.counter(
-                "arkeeper_overloads_total", "Times that a client reached a limit", List.of("kind"), () -> Stream.of(
-                                Kind.values())
+                "arkeeper_overloads_total",
+                "Times that a client reached a limit",
+                List.of("kind"),
+                () -> Stream.of(Kind.values())
                         .collect(Collectors.toMap(kind -> List.of(kind.label()), overloads::applyAsLong)));
     }
 
@@ -69,8 +71,12 @@ public final class LoadMetrics {
 
     private static <T> void gauge(
             Metrics metrics, String name, String help, Supplier<Optional<T>> source, Function<T, Number> value) {
-        metrics.gauge(name, help, List.of(), () -> source.get()
-                .map(known -> Map.of(List.<String>of(), value.apply(known)))
-                .orElse(Map.of()));
+        metrics.gauge(
+                name,
+                help,
+                List.of(),
+                () -> source.get()
+                        .map(known -> Map.of(List.<String>of(), value.apply(known)))
+                        .orElse(Map.of()));
     }
 }

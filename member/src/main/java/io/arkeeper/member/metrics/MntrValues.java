@@ -34,8 +34,11 @@ final class MntrValues {
     /** @param numbers by their keys; a single number has an empty key */
     void numbers(String name, Supplier<Map<String, ? extends Number>> numbers) {
         if (!isOwn(name)) {
-            others.put(name, values -> numbers.get()
-                    .forEach((key, number) -> values.put(keyed(key, name), Objects.requireNonNullElse(number, 0))));
+            others.put(
+                    name,
+                    values -> numbers.get()
+                            .forEach((key, number) ->
+                                    values.put(keyed(key, name), Objects.requireNonNullElse(number, 0))));
         }
     }
 
@@ -62,8 +65,9 @@ final class MntrValues {
     }
 
     private static String keyed(String key, String name) {
-        String readable = UNREADABLE.matcher(key.replace('/', '_')).replaceAll(found -> "_%x_"
-                .formatted(found.group().codePointAt(0)));
+        String readable = UNREADABLE
+                .matcher(key.replace('/', '_'))
+                .replaceAll(found -> "_%x_".formatted(found.group().codePointAt(0)));
         return key.isEmpty() ? name : readable + "_" + name;
     }
 

@@ -73,8 +73,10 @@ final class PrometheusContext implements MetricsContext {
     public CounterSet getCounterSet(String name) {
         return once(CounterSet.class, name, () -> {
             Counts counts = metrics.counts(name, name, LABEL.getFirst());
-            mntr.numbers(name, () -> counts.read().entrySet().stream()
-                    .collect(Collectors.toMap(count -> count.getKey().getFirst(), Map.Entry::getValue)));
+            mntr.numbers(
+                    name,
+                    () -> counts.read().entrySet().stream()
+                            .collect(Collectors.toMap(count -> count.getKey().getFirst(), Map.Entry::getValue)));
             return (key, delta) -> counts.add(delta, key);
         });
     }
@@ -94,8 +96,13 @@ final class PrometheusContext implements MetricsContext {
     @Override
     public void registerGaugeSet(String name, GaugeSet gauges) {
         mntr.numbers(name, gauges::values);
-        metrics.gauge(name, name, LABEL, () -> gauges.values().entrySet().stream()
-                .collect(Collectors.toMap(gauge -> List.of(gauge.getKey()), gauge -> orZero(gauge.getValue()))));
+        metrics.gauge(
+                name,
+                name,
+                LABEL,
+                () -> gauges.values().entrySet().stream()
+                        .collect(
+                                Collectors.toMap(gauge -> List.of(gauge.getKey()), gauge -> orZero(gauge.getValue()))));
     }
 
     @Override

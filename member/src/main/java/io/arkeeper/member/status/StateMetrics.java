@@ -54,10 +54,14 @@ public final class StateMetrics {
                                 .isPresent()
                         ? 1
                         : 0);
-        ifKnown(metrics, "arkeeper_epoch", "The epoch in which it serves", () -> server.get()
-                .filter(ServerView::serving)
-                .map(ServerView::epoch)
-                .orElse(OptionalLong.empty()));
+        ifKnown(
+                metrics,
+                "arkeeper_epoch",
+                "The epoch in which it serves",
+                () -> server.get()
+                        .filter(ServerView::serving)
+                        .map(ServerView::epoch)
+                        .orElse(OptionalLong.empty()));
         ifKnown(metrics, "arkeeper_lag_transactions", "Transactions that it is behind the leader", lag);
     }
 

@@ -41,9 +41,10 @@ final class OtherReleaseIT {
             socket.getOutputStream().write(PeerMessages.electionOpening(PeerMessages.UNKNOWN_ID, "127.0.77.9:3888"));
             socket.getOutputStream().write(PeerMessages.notification(OTHERS));
 
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(log.lines())
-                    .contains("ignores a vote in an election of zk-0.zk-headless.staging.svc.cluster.local and"
-                            + " others, which are no members of this ensemble"));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(log.lines())
+                            .contains("ignores a vote in an election of zk-0.zk-headless.staging.svc.cluster.local and"
+                                    + " others, which are no members of this ensemble"));
             assertThat(config(member)).isEqualTo(before);
             assertThat(member.get("/metrics").body())
                     .contains("arkeeper_refused_connections_total{key=\"election_stranger\",} 1.0");

@@ -129,9 +129,10 @@ final class PeerPortsIT {
                 silent.add(connect(ELECTION));
             }
             assertElects();
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(
-                            metric(member, "arkeeper_refused_connections_total{key=\"election_silent\""))
-                    .isNotEqualTo("none"));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(
+                                    metric(member, "arkeeper_refused_connections_total{key=\"election_silent\""))
+                            .isNotEqualTo("none"));
             for (Socket socket : silent) {
                 socket.close();
             }

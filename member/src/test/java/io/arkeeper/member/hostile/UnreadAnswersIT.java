@@ -100,9 +100,10 @@ final class UnreadAnswersIT {
                 } catch (SocketException closedAlready) {
                     // the metric below shows why
                 }
-                await().atMost(DEADLINE).untilAsserted(() -> assertThat(member.metric(ENDED))
-                        .as("%s", member.log())
-                        .isEqualTo(ended));
+                await().atMost(DEADLINE)
+                        .untilAsserted(() -> assertThat(member.metric(ENDED))
+                                .as("%s", member.log())
+                                .isEqualTo(ended));
             }
         }
 

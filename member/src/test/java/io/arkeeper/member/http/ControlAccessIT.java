@@ -96,8 +96,10 @@ final class ControlAccessIT {
             send(POD, "POST /write", "", "");
             send(POD, "POST /stop", "", "");
 
-            assertThat(changes).hasSizeGreaterThan(12).allSatisfy(request -> assertThat(member.log())
-                    .containsOnlyOnce("controlPort: " + request + " from 127.0.0.1\n"));
+            assertThat(changes)
+                    .hasSizeGreaterThan(12)
+                    .allSatisfy(request ->
+                            assertThat(member.log()).containsOnlyOnce("controlPort: " + request + " from 127.0.0.1\n"));
             assertThat(member.log())
                     .contains(
                             "controlPort: search of the names and data below /zookeeper\n",
@@ -117,10 +119,11 @@ final class ControlAccessIT {
                     .allSatisfy(request ->
                             assertThat(send(SIDECAR, request, "", "").status()).isEqualTo(403));
 
-            assertThat(guardedRequests()).allSatisfy(request -> assertThat(send(SIDECAR, request, "", ""))
-                    .as(request)
-                    .extracting(Response::status)
-                    .isEqualTo(403));
+            assertThat(guardedRequests())
+                    .allSatisfy(request -> assertThat(send(SIDECAR, request, "", ""))
+                            .as(request)
+                            .extracting(Response::status)
+                            .isEqualTo(403));
         }
     }
 

@@ -66,10 +66,11 @@ final class LeaderLoopIT {
     }
 
     private static void awaitStep(TestMember leader, String kind, String reason) {
-        await().atMost(DEADLINE).untilAsserted(() -> assertThat(
-                        JSON.std.mapFrom(leader.get("/api/v1/ensemble").body()))
-                .containsEntry("voters", List.of("zk-0"))
-                .containsEntry("step", Map.of("kind", kind, "reason", reason)));
+        await().atMost(DEADLINE)
+                .untilAsserted(() -> assertThat(
+                                JSON.std.mapFrom(leader.get("/api/v1/ensemble").body()))
+                        .containsEntry("voters", List.of("zk-0"))
+                        .containsEntry("step", Map.of("kind", kind, "reason", reason)));
     }
 
     private static LogLines log() {

@@ -33,8 +33,9 @@ final class DistributionTest {
             double[] found = some.quantiles(0.5, 0.9, 0.99);
 
             double[] right = {numbers[499], numbers[899], numbers[989]};
-            IntStream.range(0, 3).forEach(i -> assertThat(found[i])
-                    .isCloseTo(right[i], within(right[i] < 64 ? 0 : right[i] * 0.016)));
+            IntStream.range(0, 3)
+                    .forEach(i ->
+                            assertThat(found[i]).isCloseTo(right[i], within(right[i] < 64 ? 0 : right[i] * 0.016)));
         }
     }
 

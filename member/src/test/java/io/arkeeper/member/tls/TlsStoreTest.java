@@ -131,14 +131,17 @@ final class TlsStoreTest {
         store.look();
 
         assertThat(store.material().serial()).isEqualTo(first);
-        assertThat(store.problem()).hasValueSatisfying(sentence -> assertThat(sentence)
-                .isEqualTo("tls.key does not belong to the certificate in tls.crt; update both files together"));
+        assertThat(store.problem())
+                .hasValueSatisfying(sentence -> assertThat(sentence)
+                        .isEqualTo(
+                                "tls.key does not belong to the certificate in tls.crt; update both files together"));
         assertThat(store.refused()).isEqualTo(1);
 
         secret.put(authority.issue("zk-0.elsewhere"), authority);
         store.look();
-        assertThat(store.problem()).hasValueSatisfying(sentence -> assertThat(sentence)
-                .startsWith("the certificate is for zk-0.elsewhere and not for " + HOST));
+        assertThat(store.problem())
+                .hasValueSatisfying(sentence ->
+                        assertThat(sentence).startsWith("the certificate is for zk-0.elsewhere and not for " + HOST));
         assertThat(store.refused()).isEqualTo(2);
 
         secret.put(good, authority);
@@ -186,8 +189,9 @@ final class TlsStoreTest {
         assertThat(store.warning()).isEmpty();
 
         now = now.plus(Duration.ofDays(90));
-        assertThat(store.warning()).hasValueSatisfying(sentence -> assertThat(sentence)
-                .startsWith("the certificate expires in 9 days, at "));
+        assertThat(store.warning())
+                .hasValueSatisfying(
+                        sentence -> assertThat(sentence).startsWith("the certificate expires in 9 days, at "));
     }
 
     @Test
@@ -196,16 +200,18 @@ final class TlsStoreTest {
         secret.put(ending.issue(NAMES), ending);
         TlsStore store = open();
 
-        assertThat(store.warning()).hasValueSatisfying(sentence -> assertThat(sentence)
-                .startsWith("the CA CN=Ending in ca.crt, which signed the certificate, expires in "));
+        assertThat(store.warning())
+                .hasValueSatisfying(sentence -> assertThat(sentence)
+                        .startsWith("the CA CN=Ending in ca.crt, which signed the certificate, expires in "));
         assertThat(store.material().validUntil())
                 .isBefore(store.material().life().until());
 
         secret.put(authority.issue(NAMES), ending, authority);
         store.look();
         assertThat(store.problem()).isEmpty();
-        assertThat(store.warning()).hasValueSatisfying(sentence -> assertThat(sentence)
-                .startsWith("the CA CN=Ending in ca.crt expires in "));
+        assertThat(store.warning())
+                .hasValueSatisfying(
+                        sentence -> assertThat(sentence).startsWith("the CA CN=Ending in ca.crt expires in "));
     }
 
     @Test

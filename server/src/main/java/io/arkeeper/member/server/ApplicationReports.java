@@ -35,12 +35,13 @@ final class ApplicationReports {
                 .forEach(login -> connections.put(login, 0L));
         Map<String, Long> byApplication = new HashMap<>();
         if (!known.isEmpty()) {
-            QuorumAccess.clientPorts(peer).forEach(port -> port.getConnections().forEach(each -> {
-                count(each, connections);
-                context.confinement()
-                        .applicationOf(each.getAuthInfo())
-                        .ifPresent(name -> byApplication.merge(name, 1L, Long::sum));
-            }));
+            QuorumAccess.clientPorts(peer)
+                    .forEach(port -> port.getConnections().forEach(each -> {
+                        count(each, connections);
+                        context.confinement()
+                                .applicationOf(each.getAuthInfo())
+                                .ifPresent(name -> byApplication.merge(name, 1L, Long::sum));
+                    }));
         }
         return new ApplicationsReport(
                 known.applications().stream()

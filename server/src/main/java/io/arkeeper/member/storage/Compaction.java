@@ -102,12 +102,11 @@ public final class Compaction {
 
     private long snapshotBytes() throws IOException {
         Counter counter = new Counter();
-        try (OutputStream out =
-                switch (SnapStream.getStreamMode()) {
-                    case GZIP -> new GZIPOutputStream(counter);
-                    case SNAPPY -> new SnappyOutputStream(counter);
-                    case CHECKED -> counter;
-                }) {
+        try (OutputStream out = switch (SnapStream.getStreamMode()) {
+            case GZIP -> new GZIPOutputStream(counter);
+            case SNAPPY -> new SnappyOutputStream(counter);
+            case CHECKED -> counter;
+        }) {
             SerializeUtils.serializeSnapshot(tree, BinaryOutputArchive.getArchive(out), sessions);
         }
         return counter.bytes;

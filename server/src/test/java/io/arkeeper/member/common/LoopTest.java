@@ -40,8 +40,9 @@ final class LoopTest {
 
         loop.close();
 
-        await().atMost(DEADLINE).until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().equals("loop-that-ends")));
+        await().atMost(DEADLINE)
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().equals("loop-that-ends")));
         assertThat(threads).hasValue(1);
     }
 }

@@ -101,13 +101,12 @@ final class CompactionIT {
     }
 
     private void append(Record txn) throws IOException {
-        int type =
-                switch (txn) {
-                    case CreateSessionTxn _ -> OpCode.createSession;
-                    case CreateTxn _ -> OpCode.create;
-                    case MultiTxn _ -> OpCode.multi;
-                    default -> OpCode.setData;
-                };
+        int type = switch (txn) {
+            case CreateSessionTxn _ -> OpCode.createSession;
+            case CreateTxn _ -> OpCode.create;
+            case MultiTxn _ -> OpCode.multi;
+            default -> OpCode.setData;
+        };
         TxnHeader header = new TxnHeader(7, 1, zxid, 1_000, type);
         log.append(new Request(7, 1, type, header, txn, zxid++));
         log.commit();

@@ -152,8 +152,9 @@ public final class MovedEnsemble implements AutoCloseable {
                     .map(ProcessId::of)
                     .toList();
             all.forEach(ProcessId::kill);
-            await("all have ended").atMost(OldEnsemble.DEADLINE).until(() -> all.stream()
-                    .noneMatch(MovedEnsemble::hasThreads));
+            await("all have ended")
+                    .atMost(OldEnsemble.DEADLINE)
+                    .until(() -> all.stream().noneMatch(MovedEnsemble::hasThreads));
         });
     }
 

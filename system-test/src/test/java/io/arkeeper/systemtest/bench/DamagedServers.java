@@ -69,8 +69,9 @@ final class DamagedServers {
 
     /** The waits for each server make sure that all have logged everything. */
     private void write(int epoch) throws Exception {
-        await("all serve").atMost(Duration.ofMinutes(3)).until(() -> servers.values().stream()
-                .allMatch(SupervisedServer::hasMode));
+        await("all serve")
+                .atMost(Duration.ofMinutes(3))
+                .until(() -> servers.values().stream().allMatch(SupervisedServer::hasMode));
         RandomData data = new RandomData(100);
         try (ZooKeeper client = Members.connect(clients(0), new ZKClientConfig())) {
             client.create("/epoch" + epoch, null, OPEN_ACL_UNSAFE, PERSISTENT);

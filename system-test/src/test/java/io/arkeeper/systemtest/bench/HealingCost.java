@@ -37,7 +37,8 @@ record HealingCost(Path home, Path work) {
             all.add(run(random));
         }
         Figures ratios = Figures.of(
-                all, run -> Figures.paired(run.get(Side.READING), run.get(Side.BETWEEN_CHECKS), Round::perSecond)
+                all,
+                run -> Figures.paired(run.get(Side.READING), run.get(Side.BETWEEN_CHECKS), Round::perSecond)
                         .median());
         return String.format(Locale.ROOT, """
                 Writes of 1 KiB saturate the CPUs. While all three members read their files, as each does once a day, they write

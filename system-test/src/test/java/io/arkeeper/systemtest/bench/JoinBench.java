@@ -71,9 +71,11 @@ final class JoinBench {
             found.add(new JoinReport.Size(
                     size.znodes(),
                     size.heap(),
-                    Turns.take(TURNS, List.of(Contender.values()), contender -> contender, contender -> new JoinBench(
-                                    contender, size, home, work.resolve("join"))
-                            .run())));
+                    Turns.take(
+                            TURNS,
+                            List.of(Contender.values()),
+                            contender -> contender,
+                            contender -> new JoinBench(contender, size, home, work.resolve("join")).run())));
         }
         return new JoinReport(found).text();
     }

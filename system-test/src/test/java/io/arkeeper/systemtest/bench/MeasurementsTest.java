@@ -152,8 +152,10 @@ final class MeasurementsTest {
                     .flatMap(script -> sections(script).stream())
                     .toList();
 
-            assertThat(sections).contains("load", "tested").allSatisfy(section -> assertThat(text)
-                    .containsPattern("(?s)<!-- " + section + " -->\n## .+\n<!-- /" + section + " -->\n"));
+            assertThat(sections)
+                    .contains("load", "tested")
+                    .allSatisfy(section -> assertThat(text)
+                            .containsPattern("(?s)<!-- " + section + " -->\n## .+\n<!-- /" + section + " -->\n"));
         }
     }
 
@@ -206,9 +208,10 @@ final class MeasurementsTest {
                 .distinct()
                 .toList();
 
-        assertThat(MeasurementsPage.read().sections().keySet().stream().map(heading -> heading.toLowerCase(Locale.ROOT)
-                        .replace(' ', '-')
-                        .replaceAll("[^a-z0-9-]", "")))
+        assertThat(MeasurementsPage.read().sections().keySet().stream()
+                        .map(heading -> heading.toLowerCase(Locale.ROOT)
+                                .replace(' ', '-')
+                                .replaceAll("[^a-z0-9-]", "")))
                 .as(
                         "the sections of docs/measurements.md and the links to them; remove a section that no page needs, with its benchmark")
                 .containsExactlyInAnyOrderElementsOf(links);

@@ -240,8 +240,10 @@ final class NoFalseElectionsST {
         await("the member with an empty volume follows")
                 .atMost(JOIN)
                 .pollInterval(Duration.ofSeconds(1))
-                .failFast("a member has ended", () -> servers.stream()
-                        .anyMatch(server -> !server.process().isAlive()))
+                .failFast(
+                        "a member has ended",
+                        () -> servers.stream()
+                                .anyMatch(server -> !server.process().isAlive()))
                 .until(() -> {
                     noteSnapshots(steady);
                     return servers.get(joiner).srvr().contains("Mode: follower");

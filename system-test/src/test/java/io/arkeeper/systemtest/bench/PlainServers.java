@@ -96,8 +96,9 @@ public final class PlainServers implements Servers, AutoCloseable {
         frozen.freeze();
         awaitLeaderOtherThan(leader);
         frozen.resume();
-        await("the former leader follows").atMost(DEADLINE).until(() -> frozen.srvr()
-                .contains("Mode: follower"));
+        await("the former leader follows")
+                .atMost(DEADLINE)
+                .until(() -> frozen.srvr().contains("Mode: follower"));
         awaitServing();
     }
 

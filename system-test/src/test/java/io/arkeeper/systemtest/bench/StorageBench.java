@@ -49,8 +49,11 @@ final class StorageBench {
                 PreviousRelease.VERSION,
                 znodes,
                 heap,
-                Turns.take(turns, List.of(Side.values()), side -> side, side -> (side == Side.OWN ? own : released)
-                        .measure()));
+                Turns.take(
+                        turns,
+                        List.of(Side.values()),
+                        side -> side,
+                        side -> (side == Side.OWN ? own : released).measure()));
         System.out.println(report.comparisonWithRelease());
         return report.text();
     }

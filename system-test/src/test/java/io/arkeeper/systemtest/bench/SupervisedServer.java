@@ -139,8 +139,9 @@ public final class SupervisedServer implements AutoCloseable {
 
     /** @param name as {@code kill} takes it; nothing happens without a process */
     public synchronized void signal(String name) {
-        process.filter(Process::isAlive).ifPresent(running -> Tool.of("kill", "-" + name, Long.toString(running.pid()))
-                .run());
+        process.filter(Process::isAlive)
+                .ifPresent(running -> Tool.of("kill", "-" + name, Long.toString(running.pid()))
+                        .run());
     }
 
     /** Whether it says that it is part of a quorum. */

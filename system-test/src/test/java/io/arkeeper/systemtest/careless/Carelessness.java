@@ -90,12 +90,15 @@ public enum Carelessness {
         @Override
         Code grow(CarelessClient client) throws InterruptedException {
             String prefix = client.folder() + "/" + anyName(client).repeat(4);
-            return CarelessClient.pipeline(client.tooMany(SMALL), 1000, (number, answered) -> client.session()
-                    .exists(
-                            prefix + number,
-                            true,
-                            (code, _, _, _) -> answered.accept(code == Code.NONODE.intValue() ? 0 : code),
-                            null));
+            return CarelessClient.pipeline(
+                    client.tooMany(SMALL),
+                    1000,
+                    (number, answered) -> client.session()
+                            .exists(
+                                    prefix + number,
+                                    true,
+                                    (code, _, _, _) -> answered.accept(code == Code.NONODE.intValue() ? 0 : code),
+                                    null));
         }
     },
     EPHEMERALS(Code.BADARGUMENTS, Code.OK) {
@@ -251,7 +254,10 @@ public enum Carelessness {
 
     private static Code rewrite(CarelessClient client, int underWay) throws InterruptedException {
         byte[] data = client.data(LARGE);
-        return CarelessClient.pipeline(client.tooMany(LARGE), underWay, (_, answered) -> client.session()
-                .setData(client.folder(), data, -1, (code, _, _, _) -> answered.accept(code), null));
+        return CarelessClient.pipeline(
+                client.tooMany(LARGE),
+                underWay,
+                (_, answered) -> client.session()
+                        .setData(client.folder(), data, -1, (code, _, _, _) -> answered.accept(code), null));
     }
 }

@@ -79,21 +79,20 @@ public final class Comparison implements AutoCloseable {
         int session = random.nextInt(Side.SESSIONS);
         int server = random.nextInt(Servers.COUNT);
         List<Op> ephemerals = requests.ephemerals();
-        Step.Action action =
-                switch (disruption) {
-                    case KILL_LEADER, FREEZE_LEADER ->
-                        side -> {
-                            side.loseLeader(disruption == Disruption.FREEZE_LEADER);
-                            List<Object> answers = new ArrayList<>();
-                            for (int reconnecting : RandomRequests.RECONNECTING) {
-                                answers.add(side.move(reconnecting, server));
-                            }
-                            return answers;
-                        };
-                    case MOVE_SESSION -> side -> side.move(session, server);
-                    case CLOSE_SESSION -> side -> side.replace(session, server);
-                    case EXPIRE_SESSION -> side -> side.expire(server, ephemerals);
+        Step.Action action = switch (disruption) {
+            case KILL_LEADER, FREEZE_LEADER ->
+                side -> {
+                    side.loseLeader(disruption == Disruption.FREEZE_LEADER);
+                    List<Object> answers = new ArrayList<>();
+                    for (int reconnecting : RandomRequests.RECONNECTING) {
+                        answers.add(side.move(reconnecting, server));
+                    }
+                    return answers;
                 };
+            case MOVE_SESSION -> side -> side.move(session, server);
+            case CLOSE_SESSION -> side -> side.replace(session, server);
+            case EXPIRE_SESSION -> side -> side.expire(server, ephemerals);
+        };
         return new Step("%s (session %d, server %d)".formatted(disruption, session, server), false, action);
     }
 

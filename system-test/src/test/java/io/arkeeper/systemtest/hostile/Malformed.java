@@ -54,12 +54,11 @@ public final class Malformed {
             return new Malformed(dice.of(TLS_PORTS), MalformedTlsInput.afterTheHandshake(dice), 1, true);
         }
         Malformed plain = of(seed, number);
-        Target target =
-                switch (plain.target) {
-                    case CLIENT -> Target.SECURE_CLIENT;
-                    case HTTP -> Target.HTTPS;
-                    case QUORUM, ELECTION, SECURE_CLIENT, HTTPS -> plain.target;
-                };
+        Target target = switch (plain.target) {
+            case CLIENT -> Target.SECURE_CLIENT;
+            case HTTP -> Target.HTTPS;
+            case QUORUM, ELECTION, SECURE_CLIENT, HTTPS -> plain.target;
+        };
         return new Malformed(target, plain.bytes, plain.inputs);
     }
 

@@ -35,16 +35,14 @@ final class MalformedHttpInput {
     private MalformedHttpInput() {}
 
     static Malformed of(SeededRandom dice) {
-        String request =
-                switch (dice.below(6)) {
-                    case 0 -> "GET " + dice.of(PATHS) + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
-                    case 1 -> dice.of(CHANGES) + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\nDEBUG";
-                    case 2 ->
-                        "POST /livez HTTP/1.1\r\nHost: a\r\nConnection: close\r\n" + dice.of(HEADERS) + "\r\n\r\n";
-                    case 3 -> "GET /metrics HTTP/1.1\r\nHost: a".substring(0, dice.below(25));
-                    case 4 -> "GET / HTTP/" + dice.anyLong() + "\r\nConnection: close\r\n\r\n";
-                    default -> new String(dice.bytes(300), ISO_8859_1) + "\r\n\r\n";
-                };
+        String request = switch (dice.below(6)) {
+            case 0 -> "GET " + dice.of(PATHS) + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
+            case 1 -> dice.of(CHANGES) + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\nDEBUG";
+            case 2 -> "POST /livez HTTP/1.1\r\nHost: a\r\nConnection: close\r\n" + dice.of(HEADERS) + "\r\n\r\n";
+            case 3 -> "GET /metrics HTTP/1.1\r\nHost: a".substring(0, dice.below(25));
+            case 4 -> "GET / HTTP/" + dice.anyLong() + "\r\nConnection: close\r\n\r\n";
+            default -> new String(dice.bytes(300), ISO_8859_1) + "\r\n\r\n";
+        };
         return new Malformed(Target.HTTP, request.getBytes(ISO_8859_1), 1);
     }
 }

@@ -40,27 +40,26 @@ final class MalformedPeerInput {
         if (dice.below(6) == 0) {
             return notifications(dice);
         }
-        byte[] bytes =
-                switch (dice.below(5)) {
-                    case 0 -> dice.bytes(100);
-                    case 1 ->
-                        new Bytes()
-                                .number(-65536L)
-                                .number(dice.anyLong())
-                                .number(dice.wrongLength())
-                                .raw(dice.bytes(64))
-                                .toArray();
-                    case 2 -> opening(dice.of(ADDRESSES)).toArray();
-                    case 3 ->
-                        opening("127.0.0.1:1")
-                                .number(dice.wrongLength())
-                                .raw(dice.bytes(64))
-                                .toArray();
-                    default ->
-                        opening("127.0.0.1:1")
-                                .raw(new Bytes().raw(dice.bytes(200)).framed())
-                                .toArray();
-                };
+        byte[] bytes = switch (dice.below(5)) {
+            case 0 -> dice.bytes(100);
+            case 1 ->
+                new Bytes()
+                        .number(-65536L)
+                        .number(dice.anyLong())
+                        .number(dice.wrongLength())
+                        .raw(dice.bytes(64))
+                        .toArray();
+            case 2 -> opening(dice.of(ADDRESSES)).toArray();
+            case 3 ->
+                opening("127.0.0.1:1")
+                        .number(dice.wrongLength())
+                        .raw(dice.bytes(64))
+                        .toArray();
+            default ->
+                opening("127.0.0.1:1")
+                        .raw(new Bytes().raw(dice.bytes(200)).framed())
+                        .toArray();
+        };
         return new Malformed(Target.ELECTION, bytes, 1);
     }
 
@@ -89,27 +88,25 @@ final class MalformedPeerInput {
     }
 
     static Malformed quorum(SeededRandom dice) {
-        byte[] bytes =
-                switch (dice.below(5)) {
-                    case 0 -> dice.bytes(100);
-                    case 1 ->
-                        new Bytes()
-                                .number(11)
-                                .number(dice.anyLong())
-                                .number(dice.wrongLength()) // of its description
-                                .raw(dice.bytes(64))
-                                .toArray();
-                    case 2 -> learner(dice.wrongLength()).raw(new byte[400]).toArray();
-                    case 3 ->
-                        new Bytes().number(dice.below(40)).raw(dice.bytes(100)).toArray();
-                    default ->
-                        learner(-1) // and then no acknowledgement
-                                .number(dice.below(40))
-                                .number(dice.anyLong())
-                                .number(dice.wrongLength())
-                                .raw(dice.bytes(64))
-                                .toArray();
-                };
+        byte[] bytes = switch (dice.below(5)) {
+            case 0 -> dice.bytes(100);
+            case 1 ->
+                new Bytes()
+                        .number(11)
+                        .number(dice.anyLong())
+                        .number(dice.wrongLength()) // of its description
+                        .raw(dice.bytes(64))
+                        .toArray();
+            case 2 -> learner(dice.wrongLength()).raw(new byte[400]).toArray();
+            case 3 -> new Bytes().number(dice.below(40)).raw(dice.bytes(100)).toArray();
+            default ->
+                learner(-1) // and then no acknowledgement
+                        .number(dice.below(40))
+                        .number(dice.anyLong())
+                        .number(dice.wrongLength())
+                        .raw(dice.bytes(64))
+                        .toArray();
+        };
         return new Malformed(Target.QUORUM, bytes, 1);
     }
 

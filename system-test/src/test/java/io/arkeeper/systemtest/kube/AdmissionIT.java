@@ -60,10 +60,11 @@ final class AdmissionIT {
               validationActions: [Deny]
               matchResources: {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %1$s}}}
             """.formatted(namespace.name(), expression));
-        await().atMost(Duration.ofMinutes(1)).until(() -> cluster.tryKubectl(
-                        "-n", namespace.name(), "run", "probe", "--image=none", "--dry-run=server")
-                .output()
-                .contains("against the rules"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> cluster.tryKubectl(
+                                "-n", namespace.name(), "run", "probe", "--image=none", "--dry-run=server")
+                        .output()
+                        .contains("against the rules"));
     }
 
     private String ends(int exitCode, String... words) {

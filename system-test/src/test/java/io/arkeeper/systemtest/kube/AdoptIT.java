@@ -51,9 +51,11 @@ final class AdoptIT {
             String blocked = namespace.cluster().isAtLeast(27) ? "SchedulingGated" : "Pending";
             eventually(
                     () -> assertThat(namespace.kubectl("get", "pods")).containsPattern("old-zookeeper-0 .*" + blocked));
-            Awaitility.await().during(Duration.ofSeconds(3)).until(() -> namespace
-                    .field("pod/old-zookeeper-0", ".spec.nodeName")
-                    .isEmpty());
+            Awaitility.await()
+                    .during(Duration.ofSeconds(3))
+                    .until(() -> namespace
+                            .field("pod/old-zookeeper-0", ".spec.nodeName")
+                            .isEmpty());
 
             page.run(block("back"));
             OldChart.awaitServing(namespace, 3);

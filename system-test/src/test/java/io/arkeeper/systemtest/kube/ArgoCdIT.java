@@ -168,8 +168,9 @@ final class ArgoCdIT {
     }
 
     private static void awaitText(String expected, Supplier<String> actual) {
-        await().atMost(DEADLINE).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(actual.get())
-                .contains(expected));
+        await().atMost(DEADLINE)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(actual.get()).contains(expected));
     }
 
     private String run(String script) {

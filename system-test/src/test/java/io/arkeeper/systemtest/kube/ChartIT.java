@@ -68,9 +68,10 @@ final class ChartIT {
             Map<String, String> first = namespace.pods("myzk");
 
             namespace.upgrade("myzk", SMALL, "chroots: [{path: /teams/search}]");
-            await().atMost(DEADLINE).pollInterval(POLL).untilAsserted(() -> assertThat(
-                            namespace.zkCli("myzk-zookeeper-1", "ls", "/teams"))
-                    .contains("[search]"));
+            await().atMost(DEADLINE)
+                    .pollInterval(POLL)
+                    .untilAsserted(() -> assertThat(namespace.zkCli("myzk-zookeeper-1", "ls", "/teams"))
+                            .contains("[search]"));
             assertThat(namespace.pods("myzk")).isEqualTo(first);
 
             try (Writer writer = Writer.start(namespace, "myzk", "");
@@ -147,12 +148,14 @@ final class ChartIT {
                     assertThat(claims(namespace)).hasSize(8);
                     return;
                 }
-                await().atMost(DEADLINE).pollInterval(POLL).untilAsserted(() -> assertThat(claims(namespace))
-                        .containsExactlyInAnyOrder( // claimRetention.whenScaled
-                                "datadir-coordination-0",
-                                "txnlog-coordination-0",
-                                "datadir-coordination-observer-0",
-                                "txnlog-coordination-observer-0"));
+                await().atMost(DEADLINE)
+                        .pollInterval(POLL)
+                        .untilAsserted(() -> assertThat(claims(namespace))
+                                .containsExactlyInAnyOrder( // claimRetention.whenScaled
+                                        "datadir-coordination-0",
+                                        "txnlog-coordination-0",
+                                        "datadir-coordination-observer-0",
+                                        "txnlog-coordination-observer-0"));
                 namespace.test("myzk");
 
                 cluster.helm("", "uninstall", "myzk", "-n", namespace.name(), "--wait", "--timeout", "8m");
@@ -395,9 +398,10 @@ final class ChartIT {
             try {
                 namespace.install("named", SMALL, "servers: 1", "storageClass: " + standard);
                 namespace.begin("unnamed", SMALL, "servers: 1");
-                await().atMost(DEADLINE).pollInterval(POLL).untilAsserted(() -> assertThat(
-                                namespace.kubectl("get", "events"))
-                        .contains("no storage class is set"));
+                await().atMost(DEADLINE)
+                        .pollInterval(POLL)
+                        .untilAsserted(() ->
+                                assertThat(namespace.kubectl("get", "events")).contains("no storage class is set"));
             } finally {
                 cluster.kubectl("annotate", "--overwrite", "storageclass", standard, annotation + "=true");
             }
@@ -523,8 +527,10 @@ final class ChartIT {
             String enabled = "{enabled: true, interval: 15s, scrapeTimeout: 10s, labels: {team: search}}";
             String merge = "merge: {podMonitor: %1$s, serviceMonitor: %1$s, prometheusRule: %2$s, dashboard: %2$s}"
                     .formatted("{spec: {sampleLimit: 9000}}", "{metadata: {labels: {merged: here}}}");
-            await().atMost(DEADLINE).pollInterval(POLL).untilAsserted(() -> assertThat(cluster.kubectl("api-resources"))
-                    .contains("servicemonitors", "prometheusrules"));
+            await().atMost(DEADLINE)
+                    .pollInterval(POLL)
+                    .untilAsserted(() -> assertThat(cluster.kubectl("api-resources"))
+                            .contains("servicemonitors", "prometheusrules"));
             namespace.install("pods", SMALL, "servers: 1", "podMonitor: " + enabled, ALERTS, merge);
             namespace.install("services", SMALL, "servers: 1", "serviceMonitor: " + enabled, merge);
 

@@ -66,10 +66,11 @@ record Cluster(String helm) {
     private static Optional<String> findHelm() {
         Stream<Path> onPath =
                 Arrays.stream(System.getenv("PATH").split(":", -1)).map(directory -> Path.of(directory, "helm"));
-        return variable("ARKEEPER_TEST_HELM").or(() -> Stream.concat(Stream.of(fetched(HELMS.getLast())), onPath)
-                .filter(Files::isExecutable)
-                .map(Path::toString)
-                .findFirst());
+        return variable("ARKEEPER_TEST_HELM")
+                .or(() -> Stream.concat(Stream.of(fetched(HELMS.getLast())), onPath)
+                        .filter(Files::isExecutable)
+                        .map(Path::toString)
+                        .findFirst());
     }
 
     /** Where the chart's tests put a Helm that they fetched. */

@@ -69,9 +69,10 @@ final class ClusterKerberosIT {
             Map<String, String> before = namespace.pods(RELEASE);
             keys(namespace, "members", kdc.keytab(principals(namespace)));
             for (String pod : before.keySet()) {
-                await().atMost(DEADLINE).until(() -> namespace
-                        .http(pod, 8080, "/metrics")
-                        .contains("\narkeeper_auth_material_adopted_total 1.0\n"));
+                await().atMost(DEADLINE)
+                        .until(() -> namespace
+                                .http(pod, 8080, "/metrics")
+                                .contains("\narkeeper_auth_material_adopted_total 1.0\n"));
             }
             for (String member : members(namespace)) {
                 Program.Ended written = zkCli(namespace, member, true, "create", "/with-new-keys-at-" + member);

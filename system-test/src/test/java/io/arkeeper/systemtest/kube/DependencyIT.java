@@ -41,9 +41,11 @@ final class DependencyIT {
 
             // Helm does not wait until kube-proxy has the Service's new port.
             String address = namespace.field("configmap/parent", ".data.address");
-            Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                            namespace.zkCli("old-zookeeper-0", "-server", address, "get", "/before"))
-                    .contains("old-data"));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(
+                            () -> assertThat(namespace.zkCli("old-zookeeper-0", "-server", address, "get", "/before"))
+                                    .contains("old-data"));
         }
     }
 

@@ -118,8 +118,10 @@ final class FaultsIT {
                 writer.awaitProgress(FAILOVER);
                 power("DOWN", node);
                 try {
-                    await("another leader").atMost(FAILOVER).pollInterval(POLL).until(() -> leads(namespace, others)
-                            .isPresent());
+                    await("another leader")
+                            .atMost(FAILOVER)
+                            .pollInterval(POLL)
+                            .until(() -> leads(namespace, others).isPresent());
                     writer.awaitProgress(FAILOVER);
                 } finally {
                     power("UP", node);
@@ -174,8 +176,10 @@ final class FaultsIT {
                     assertThat(restarts(namespace)).isEqualTo(restartsBefore);
                     String leader = leader(namespace);
                     namespace.kubectl("delete", "pod", leader, "--grace-period=0", "--force");
-                    await().atMost(DEADLINE).pollInterval(POLL).until(() -> leads(namespace, others(namespace, leader))
-                            .isPresent());
+                    await().atMost(DEADLINE)
+                            .pollInterval(POLL)
+                            .until(() ->
+                                    leads(namespace, others(namespace, leader)).isPresent());
                 } finally {
                     names("UP");
                 }

@@ -40,8 +40,9 @@ final class HeldUpgradeIT {
             try (RunningProgram upgrade = arkeeper.begin("upgrade", "--yes", "--set", "logLevel=WARN")) {
                 upgrade.awaitTold("is not restarted yet: without").kill();
             }
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(namespace.field("pod/" + POD + 0, REVISION))
-                    .isEqualTo(namespace.field(SET, ".status.updateRevision")));
+            await().atMost(DEADLINE)
+                    .untilAsserted(() -> assertThat(namespace.field("pod/" + POD + 0, REVISION))
+                            .isEqualTo(namespace.field(SET, ".status.updateRevision")));
             assertThat(arkeeper.run("doctor").output()).contains("still to be restarted: %s1, %s2".formatted(POD, POD));
             assertThatThrownBy(() -> namespace.upgrade(RELEASE, SMALL, "logLevel: WARN"))
                     .hasMessageContaining("would cost the quorum");

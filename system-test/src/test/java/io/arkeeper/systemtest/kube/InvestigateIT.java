@@ -52,9 +52,10 @@ final class InvestigateIT {
             namespace.zkCli("writer", "-server", "myzk-zookeeper", "create", "/gone", "its-content");
             namespace.zkCli("writer", "-server", "myzk-zookeeper", "delete", "/gone");
 
-            await().atMost(DEADLINE).untilAsserted(() -> assertThat(
-                            arkeeper.run("history", "/gone").output())
-                    .containsPattern("delete .*" + client));
+            await().atMost(DEADLINE)
+                    .untilAsserted(
+                            () -> assertThat(arkeeper.run("history", "/gone").output())
+                                    .containsPattern("delete .*" + client));
             assertThat(arkeeper.run(
                                     "report",
                                     "--file",

@@ -93,9 +93,16 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
     /** Volumes with Retain would outlive the namespace, and old pods would delay it for their grace period. */
     @Override
     public void close() {
-        volumes().values().forEach(volume -> namespace
-                .cluster()
-                .tryKubectl("patch", "pv", volume, "-p", "{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Delete\"}}"));
+        volumes()
+                .values()
+                .forEach(volume -> namespace
+                        .cluster()
+                        .tryKubectl(
+                                "patch",
+                                "pv",
+                                volume,
+                                "-p",
+                                "{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Delete\"}}"));
         System.out.println(namespace
                 .cluster()
                 .tryKubectl(

@@ -67,9 +67,11 @@ final class OtherHelmIT {
             namespace.install(RELEASE, SMALL, "servers: 1");
             String[] tooMuch = {"--set", "servers=1,resources.requests.cpu=99", "--wait", "--timeout", "1h"};
             try (RunningProgram waiting = RunningProgram.of(line(namespace, "upgrade", tooMuch))) {
-                waiting.awaitMoment("it had changed the pods", () -> namespace
-                        .field(SET, ".spec.template.spec.containers[0].resources.requests.cpu")
-                        .equals("99"));
+                waiting.awaitMoment(
+                        "it had changed the pods",
+                        () -> namespace
+                                .field(SET, ".spec.template.spec.containers[0].resources.requests.cpu")
+                                .equals("99"));
 
                 Program.Ended refused = arkeeper.run("upgrade", "--yes");
                 assertThat(refused.exitCode()).isEqualTo(ALREADY_RUNNING);

@@ -243,9 +243,10 @@ final class PermissionsIT {
     }
 
     private void awaitDoctor(String text) {
-        await().atMost(DEADLINE).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(
-                        as("doctor", List.of("doctor")).output())
-                .contains(text));
+        await().atMost(DEADLINE)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() ->
+                        assertThat(as("doctor", List.of("doctor")).output()).contains(text));
     }
 
     /** Runs a command of the page's table with the permissions of its row, and returns its output. */

@@ -114,8 +114,9 @@ final class QuickStartIT {
             }
 
             type(PAGE.script("remove"));
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(type("kubectl get all,pvc,pdb -o name"))
-                    .isEmpty());
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(type("kubectl get all,pvc,pdb -o name")).isEmpty());
         }
     }
 

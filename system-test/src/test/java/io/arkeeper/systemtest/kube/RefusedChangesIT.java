@@ -211,9 +211,10 @@ final class RefusedChangesIT {
     private static void stop(Namespace namespace, int ordinal) {
         String pod = "pod/myzk-zookeeper-" + ordinal;
         namespace.kubectl("set", "image", pod, "zookeeper=localhost:1/missing:1");
-        await().atMost(Duration.ofMinutes(3)).until(() -> namespace
-                .field(pod, ".status.containerStatuses[0].state.running")
-                .isEmpty());
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> namespace
+                        .field(pod, ".status.containerStatuses[0].state.running")
+                        .isEmpty());
     }
 
     private static void awaitReady(Namespace namespace, String pods) {

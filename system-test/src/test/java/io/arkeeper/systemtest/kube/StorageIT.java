@@ -131,9 +131,11 @@ final class StorageIT {
         namespace.kubectl("patch", OBSERVERS, "--type=merge", "-p", "metadata: {finalizers: [arkeeper.io/test]}");
         try (RunningProgram upgrade = arkeeper.begin(GROW)) {
             upgrade.awaitTold("its pods keep running")
-                    .awaitMoment("both are deleted", () -> !namespace
-                            .field(OBSERVERS, ".metadata.deletionTimestamp")
-                            .isEmpty())
+                    .awaitMoment(
+                            "both are deleted",
+                            () -> !namespace
+                                    .field(OBSERVERS, ".metadata.deletionTimestamp")
+                                    .isEmpty())
                     .kill();
         } finally {
             namespace.kubectl("patch", OBSERVERS, "--type=json", "-p", "- {op: remove, path: /metadata/finalizers/0}");

@@ -9,13 +9,11 @@ public enum FileSystem {
     XFS;
 
     void create(Path image) {
-        Tool mkfs =
-                switch (this) {
-                    case EXT4 ->
-                        Tool.require("mkfs.ext4")
-                                .arguments("-T", "default", "-m", "0"); // as on a large volume of Kubernetes
-                    case XFS -> Tool.require("mkfs.xfs");
-                };
+        Tool mkfs = switch (this) {
+            case EXT4 ->
+                Tool.require("mkfs.ext4").arguments("-T", "default", "-m", "0"); // as on a large volume of Kubernetes
+            case XFS -> Tool.require("mkfs.xfs");
+        };
         mkfs.arguments("-q", image.toString()).ok();
     }
 

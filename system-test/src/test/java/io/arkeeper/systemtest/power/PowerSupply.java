@@ -44,9 +44,12 @@ public final class PowerSupply implements AutoCloseable {
 
         @Override
         public void awaitEnd(List<String> some) {
-            pods.await(some + " have ended", TIMEOUT, all -> all.stream()
-                    .noneMatch(status ->
-                            some.contains(status.pod()) && status.state().hasProcess()));
+            pods.await(
+                    some + " have ended",
+                    TIMEOUT,
+                    all -> all.stream()
+                            .noneMatch(status -> some.contains(status.pod())
+                                    && status.state().hasProcess()));
         }
     }
 
@@ -71,8 +74,11 @@ public final class PowerSupply implements AutoCloseable {
     public static PowerSupply of(TestPods pods, FileSystem type, long bytes) throws IOException {
         Map<String, List<Path>> claims = new LinkedHashMap<>();
         for (String pod : pods.pods()) {
-            claims.put(pod, Directories.list(pods.data(pod).getParent(), claim -> claim.toString()
-                    .endsWith("-" + pod)));
+            claims.put(
+                    pod,
+                    Directories.list(
+                            pods.data(pod).getParent(),
+                            claim -> claim.toString().endsWith("-" + pod)));
         }
         return of(new OfPods(pods), claims, pods.directory().root().resolve("images"), type, bytes);
     }

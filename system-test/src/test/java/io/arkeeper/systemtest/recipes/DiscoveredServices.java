@@ -82,11 +82,12 @@ public final class DiscoveredServices implements Recipe {
     public void work(Random random) throws Exception {
         provider.unregisterService(instance(registered.remove(random.nextInt(instances))));
         register();
-        Recipe.eventually().untilAsserted(() -> assertThat(cache.getInstances().stream()
-                        .map(ServiceInstance::getId)
-                        .collect(Collectors.toSet()))
-                .as("discovered instances")
-                .isEqualTo(Set.copyOf(registered)));
+        Recipe.eventually()
+                .untilAsserted(() -> assertThat(cache.getInstances().stream()
+                                .map(ServiceInstance::getId)
+                                .collect(Collectors.toSet()))
+                        .as("discovered instances")
+                        .isEqualTo(Set.copyOf(registered)));
     }
 
     @Override

@@ -34,9 +34,11 @@ public final class LeadingLatches implements Recipe {
 
     @Override
     public void work(Random random) {
-        Recipe.eventually().untilAsserted(() -> assertThat(
-                        latches.stream().filter(LeaderLatch::hasLeadership).count())
-                .as("latches that lead")
-                .isEqualTo(latches.size()));
+        Recipe.eventually()
+                .untilAsserted(() -> assertThat(latches.stream()
+                                .filter(LeaderLatch::hasLeadership)
+                                .count())
+                        .as("latches that lead")
+                        .isEqualTo(latches.size()));
     }
 }

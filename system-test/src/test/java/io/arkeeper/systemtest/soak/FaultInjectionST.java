@@ -135,8 +135,9 @@ final class FaultInjectionST {
             writtenUntilRead(workload, tamperer, root + "/r1", "from nowhere", 0);
             writtenUntilRead(workload, tamperer, root + "/r2", new String(old, UTF_8), first.getVersion());
         }
-        await("the ephemeral znode is reported").atMost(DEADLINE).until(() -> !workload.surprises()
-                .isEmpty());
+        await("the ephemeral znode is reported")
+                .atMost(DEADLINE)
+                .until(() -> !workload.surprises().isEmpty());
 
         List<String> violations = violations(workload);
         assertThat(violations)
@@ -196,7 +197,8 @@ final class FaultInjectionST {
     /** @param sentence with {@code %s} for random parts */
     private static void assertTold(List<String> violations, String sentence) {
         Pattern pattern = Pattern.compile(Pattern.quote(sentence).replace("%s", "\\E.+\\Q"));
-        assertThat(violations).as(sentence).anyMatch(violation -> pattern.matcher(violation)
-                .matches());
+        assertThat(violations)
+                .as(sentence)
+                .anyMatch(violation -> pattern.matcher(violation).matches());
     }
 }

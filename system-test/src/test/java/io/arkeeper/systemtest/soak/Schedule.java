@@ -90,12 +90,11 @@ record Schedule(int servers, boolean defaultTicks, List<Step> steps) {
                 any(random, !damage.isEmpty() && random.nextInt(DAMAGE_ONCE_IN) == 0 ? damage : possible, servers);
         OptionalInt abandoned =
                 fault == Fault.RESCALE ? OptionalInt.of(otherSize(random, servers)) : OptionalInt.empty();
-        int to =
-                switch (fault) {
-                    case SCALE -> otherSize(random, servers);
-                    case RESCALE -> otherSize(random, abandoned.orElseThrow()); // may be the first size again
-                    default -> servers;
-                };
+        int to = switch (fault) {
+            case SCALE -> otherSize(random, servers);
+            case RESCALE -> otherSize(random, abandoned.orElseThrow()); // may be the first size again
+            default -> servers;
+        };
         int fewest = Math.min(to, abandoned.orElse(to));
         boolean paired = random.nextInt(10) < 4;
         Fault other = any(random, possible, Math.min(servers, fewest));

@@ -18,8 +18,9 @@ final class SettingTest {
 
     @Test
     void onlyWhatWouldChangeSomethingIsChosen() {
-        assertThat(Setting.otherThan(BEFORE)).contains(SLOWER).noneMatch(setting -> setting.in(BEFORE)
-                .equals(BEFORE));
+        assertThat(Setting.otherThan(BEFORE))
+                .contains(SLOWER)
+                .noneMatch(setting -> setting.in(BEFORE).equals(BEFORE));
         assertThat(Setting.otherThan(SLOWER.in(BEFORE))).doesNotContain(SLOWER);
     }
 

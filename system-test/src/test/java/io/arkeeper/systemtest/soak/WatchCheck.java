@@ -74,13 +74,12 @@ final class WatchCheck {
     private Optional<String> firstViolation(List<Observation> session) {
         for (int i = 0; i < session.size(); i++) {
             String subject = watch.map(Watch::toString).orElse("a session without a watch");
-            Optional<String> violation =
-                    switch (session.get(i)) {
-                        case Watching watching -> watching(watching);
-                        case Event event -> event(event);
-                        case Read answer -> read(answer.zxid());
-                        case Disconnected _ -> disconnected();
-                    };
+            Optional<String> violation = switch (session.get(i)) {
+                case Watching watching -> watching(watching);
+                case Event event -> event(event);
+                case Read answer -> read(answer.zxid());
+                case Disconnected _ -> disconnected();
+            };
             if (violation.isPresent()) {
                 List<Observation> last = session.subList(Math.max(0, i - SHOWN), i + 1);
                 return Optional.of("%s: %s; the session was last told %s".formatted(subject, violation.get(), last));

@@ -84,8 +84,9 @@ final class Moments {
                 .stall(Link.between(
                         followers().getFirst().place(), followers().getLast().place()));
         leader.server().stop();
-        side.until("the followers elect", () -> followers().stream()
-                .noneMatch(node -> node.server().hasMode()));
+        side.until(
+                "the followers elect",
+                () -> followers().stream().noneMatch(node -> node.server().hasMode()));
         side.equipment().network().stall(side.linksOf(side.nodes()));
         leader.server().start();
         side.until("the former leader runs", leader.server()::isLive);

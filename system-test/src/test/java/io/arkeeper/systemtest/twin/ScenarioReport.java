@@ -85,11 +85,12 @@ record ScenarioReport(List<ScenarioRun> runs) {
 
     private Stream<String> byKind() {
         Stream<String> counts = Stream.of(List.of(30L), List.of(18L), List.of(4L, 6L))
-                .flatMap(seconds -> Stream.of(false, true).flatMap(writes -> Stream.of(true, false)
-                        .map(atLeader -> count(client -> client.isDisconnected()
-                                && seconds.contains(client.session().toSeconds())
-                                && client.writes() == writes
-                                && client.wasAtLeader() == atLeader))));
+                .flatMap(seconds -> Stream.of(false, true)
+                        .flatMap(writes -> Stream.of(true, false)
+                                .map(atLeader -> count(client -> client.isDisconnected()
+                                        && seconds.contains(client.session().toSeconds())
+                                        && client.writes() == writes
+                                        && client.wasAtLeader() == atLeader))));
         return Stream.of(Stream.of(Integer.toString(runs.size())), counts, Stream.of(sum(Effects::truncations)))
                 .flatMap(cells -> cells);
     }

@@ -27,8 +27,9 @@ record TwinReport(Duration took, List<Result> results) {
                                         !each.isFinding() && each.excuse().isPresent())
                                 .count())
                 + row("acknowledged writes that were lost, also with `forceSync=no`", Outcome::lostWrites)
-                + row("servers that did not serve again", outcome -> outcome.down()
-                        .size())
+                + row(
+                        "servers that did not serve again",
+                        outcome -> outcome.down().size())
                 + row("expired sessions", Outcome::expiredSessions)
                 + row("disconnected clients", Outcome::disconnectedClients);
     }

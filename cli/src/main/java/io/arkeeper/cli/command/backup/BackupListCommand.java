@@ -87,8 +87,9 @@ final class BackupListCommand extends ReleaseCommand {
     /** A copy holds the verifications of its original. */
     private static String remarks(BackupList list, boolean isOwnTarget) {
         List<String> lines = new ArrayList<>();
-        list.fileCheck().ifPresent(check -> check.missing()
-                .forEach(what -> lines.add("%s lacks files: %s.".formatted(list.target(), what))));
+        list.fileCheck()
+                .ifPresent(check -> check.missing()
+                        .forEach(what -> lines.add("%s lacks files: %s.".formatted(list.target(), what))));
         if (lines.isEmpty()) {
             lines.add(list.verification()
                     .map(last -> (isOwnTarget

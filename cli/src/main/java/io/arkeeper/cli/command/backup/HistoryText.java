@@ -141,13 +141,12 @@ final class HistoryText {
     }
 
     private static String operation(ZnodeChange change) {
-        Optional<String> detail =
-                switch (change.operation()) {
-                    case CREATE -> change.mode().filter(mode -> !mode.equals("persistent"));
-                    case SET_DATA -> change.bytes().map(bytes -> Plural.of(bytes, "byte"));
-                    case SET_ACL -> change.acl();
-                    case DELETE -> change.cause().map(DeletionCause::text);
-                };
+        Optional<String> detail = switch (change.operation()) {
+            case CREATE -> change.mode().filter(mode -> !mode.equals("persistent"));
+            case SET_DATA -> change.bytes().map(bytes -> Plural.of(bytes, "byte"));
+            case SET_ACL -> change.acl();
+            case DELETE -> change.cause().map(DeletionCause::text);
+        };
         return change.operation() + detail.map(" (%s)"::formatted).orElse("");
     }
 

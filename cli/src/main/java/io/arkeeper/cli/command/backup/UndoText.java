@@ -96,20 +96,18 @@ final class UndoText {
 
     private static String sentence(UndoEffect effect) {
         String znodes = Plural.of(effect.znodes(), "znode");
-        String text =
-                switch (effect.kind()) {
-                    case RESTORED -> "It brings back " + znodes;
-                    case REMOVED -> "It takes back later creations, and deletes " + znodes;
-                    case REVERTED -> "It takes back later changes of the data, ACL or mode of " + znodes;
-                    case INTERIM ->
-                        "It leaves out what was written during the deletion, which `history --at` shows, to " + znodes;
-                    case EPHEMERAL ->
-                        "It leaves out %s, which only clients can create again"
-                                .formatted(Plural.of(effect.znodes(), "ephemeral node"));
-                    case BLOCKED ->
-                        "It leaves out %s, until the ephemeral nodes in their place are gone".formatted(znodes);
-                    case KEPT -> "It keeps later ephemeral nodes and their parents, " + znodes;
-                };
+        String text = switch (effect.kind()) {
+            case RESTORED -> "It brings back " + znodes;
+            case REMOVED -> "It takes back later creations, and deletes " + znodes;
+            case REVERTED -> "It takes back later changes of the data, ACL or mode of " + znodes;
+            case INTERIM ->
+                "It leaves out what was written during the deletion, which `history --at` shows, to " + znodes;
+            case EPHEMERAL ->
+                "It leaves out %s, which only clients can create again"
+                        .formatted(Plural.of(effect.znodes(), "ephemeral node"));
+            case BLOCKED -> "It leaves out %s, until the ephemeral nodes in their place are gone".formatted(znodes);
+            case KEPT -> "It keeps later ephemeral nodes and their parents, " + znodes;
+        };
         List<String> named = effect.paths().stream().limit(MAX_NAMED).toList();
         long more = effect.znodes() - named.size();
         return "%s: %s%s".formatted(text, String.join(", ", named), more == 0 ? "" : " and %d more".formatted(more));

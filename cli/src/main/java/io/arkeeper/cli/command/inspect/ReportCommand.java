@@ -78,8 +78,9 @@ public final class ReportCommand extends ReleaseCommand {
     private static String text(ReportResult result) {
         List<String> lines = new ArrayList<>(List.of(result.sentence()));
         Map<String, List<String>> missing = new LinkedHashMap<>();
-        result.missing().forEach(part -> missing.computeIfAbsent(part.why(), _ -> new ArrayList<>())
-                .add(part.what()));
+        result.missing()
+                .forEach(part -> missing.computeIfAbsent(part.why(), _ -> new ArrayList<>())
+                        .add(part.what()));
         missing.forEach((why, parts) -> lines.add("Not collected: %s: %s".formatted(String.join(", ", parts), why)));
         lines.add("Wrote %s (%s and an index, %d KiB)."
                 .formatted(

@@ -105,12 +105,11 @@ record TopTables(TopReport report, Order order, int rows, ZoneId zone) {
     }
 
     private <T> List<T> top(List<T> all, Function<T, Rates> rates) {
-        ToDoubleFunction<Rates> measure =
-                switch (order) {
-                    case requests -> Rates::requests;
-                    case writes -> Rates::writes;
-                    case bytes -> Rates::bytes;
-                };
+        ToDoubleFunction<Rates> measure = switch (order) {
+            case requests -> Rates::requests;
+            case writes -> Rates::writes;
+            case bytes -> Rates::bytes;
+        };
         return all.stream()
                 .sorted(Comparator.comparing(
                         rates, Comparator.comparingDouble(measure).reversed()))
@@ -163,8 +162,8 @@ record TopTables(TopReport report, Order order, int rows, ZoneId zone) {
         return "GROWING SUBTREE"
                 + report.subtrees()
                         .from()
-                        .flatMap(
-                                from -> report.subtrees().to().map(to -> " (%s TO %s)".formatted(time(from), time(to))))
+                        .flatMap(from ->
+                                report.subtrees().to().map(to -> " (%s TO %s)".formatted(time(from), time(to))))
                         .orElse("");
     }
 

@@ -43,9 +43,10 @@ public enum OutOfMemory {
 
     /** @param lines the last lines of a member that has ended, or only their {@link #errorIn} */
     public static Optional<OutOfMemory> of(int exitCode, List<String> lines) {
-        return errorIn(exitCode, lines).flatMap(error -> Stream.of(values())
-                .filter(kind -> kind.message.matcher(error).find())
-                .findFirst());
+        return errorIn(exitCode, lines)
+                .flatMap(error -> Stream.of(values())
+                        .filter(kind -> kind.message.matcher(error).find())
+                        .findFirst());
     }
 
     /** The error that explains the exit code, without the rest of its line. */

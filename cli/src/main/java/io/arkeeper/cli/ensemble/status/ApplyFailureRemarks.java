@@ -14,8 +14,9 @@ public final class ApplyFailureRemarks {
     public static List<String> of(Collection<MemberReport> members) {
         return members.stream()
                 .sorted(Comparator.comparing(MemberReport::name))
-                .flatMap(member -> member.restartedAfter().stream().map(failure -> "%s: %s; %s."
-                        .formatted(member.name(), failure.sentence(), ApplyFailure.advice(member.name()))))
+                .flatMap(member -> member.restartedAfter().stream()
+                        .map(failure -> "%s: %s; %s."
+                                .formatted(member.name(), failure.sentence(), ApplyFailure.advice(member.name()))))
                 .toList();
     }
 }

@@ -12,8 +12,9 @@ public final class BackupRemarks {
 
     /** How old the backup is; empty if there is none. */
     public static Optional<String> age(EnsembleHealth health) {
-        return health.leader().flatMap(leader -> leader.backup()
-                .flatMap(backup -> leader.time().map(backup::sentence)));
+        return health.leader()
+                .flatMap(leader ->
+                        leader.backup().flatMap(backup -> leader.time().map(backup::sentence)));
     }
 
     public static List<String> of(EnsembleHealth health) {

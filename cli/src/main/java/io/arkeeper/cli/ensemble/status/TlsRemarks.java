@@ -27,12 +27,13 @@ public final class TlsRemarks {
         new TreeMap<>(members)
                 .forEach((name, member) ->
                         member.auth().warning().ifPresent(warning -> remarks.add("%s: %s.".formatted(name, warning))));
-        new TreeMap<>(members).forEach((name, member) -> member.tls().ifPresent(tls -> {
-            tls.warning().ifPresent(warning -> remarks.add("%s: %s.".formatted(name, warning)));
-            if (tls.wanted() && !tls.required()) {
-                plaintext.add(name);
-            }
-        }));
+        new TreeMap<>(members)
+                .forEach((name, member) -> member.tls().ifPresent(tls -> {
+                    tls.warning().ifPresent(warning -> remarks.add("%s: %s.".formatted(name, warning)));
+                    if (tls.wanted() && !tls.required()) {
+                        plaintext.add(name);
+                    }
+                }));
         boolean hasExpired = members.values().stream().anyMatch(MemberReport::hasExpiredCertificate);
         members.values().stream()
                 .flatMap(member -> member.tls().stream())

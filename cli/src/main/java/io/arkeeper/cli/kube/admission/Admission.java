@@ -69,9 +69,10 @@ public record Admission(Cluster cluster, String namespace) {
 
     /** These objects, and the claims that the StatefulSets among them create. */
     public static List<Tree> withClaims(List<Tree> objects) {
-        return Stream.concat(objects.stream(), objects.stream().flatMap(set -> new ControllerObjects(
-                                new StatefulSetView(set))
-                        .claims().stream()))
+        return Stream.concat(
+                        objects.stream(),
+                        objects.stream()
+                                .flatMap(set -> new ControllerObjects(new StatefulSetView(set)).claims().stream()))
                 .toList();
     }
 

@@ -120,14 +120,13 @@ public record RolloutPlan(EnsembleSnapshot now) {
     /** Until one voter serves with the new revision, that revision may be why a container does not start. */
     private boolean failsWithNewRevision(String pod) {
         PodCondition condition = PodCondition.of(pod, now);
-        boolean fails =
-                switch (condition) {
-                    case PodCondition.Unschedulable _ -> false;
-                    case PodCondition.Absent _ -> true;
-                    case PodCondition.Silent _, PodCondition.NotServing _ ->
-                        now.pod(pod).orElseThrow().restarts() > 0; // it may be between two crashes
-                    default -> EnsembleSnapshot.cannotStart(condition);
-                };
+        boolean fails = switch (condition) {
+            case PodCondition.Unschedulable _ -> false;
+            case PodCondition.Absent _ -> true;
+            case PodCondition.Silent _, PodCondition.NotServing _ ->
+                now.pod(pod).orElseThrow().restarts() > 0; // it may be between two crashes
+            default -> EnsembleSnapshot.cannotStart(condition);
+        };
         return fails && voters().stream().filter(this::serves).allMatch(now.outdatedVoters()::contains);
     }
 

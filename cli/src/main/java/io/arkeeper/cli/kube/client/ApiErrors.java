@@ -139,21 +139,17 @@ record ApiErrors(String context, String server) {
                     "the certificate of the API server %s of context '%s' is not signed by a trusted CA; name its CA as the cluster's certificate-authority in the kubeconfig"
                             .formatted(server, context));
         }
-        String why =
-                switch (root) {
-                    case UnknownHostException e -> "its name is unknown";
-                    case UnresolvedAddressException e -> "its name is unknown";
-                    case CertificateExpiredException e -> "its certificate has expired";
-                    case CertificateNotYetValidException e ->
-                        "by this machine's clock, its certificate is not valid yet";
-                    case SSLException e -> "the TLS handshake failed: " + e.getMessage();
-                    case TimeoutException e -> "no answer in time";
-                    case IOException e when root.getClass().getSimpleName().contains("Timeout") -> "no answer in time";
-                    default ->
-                        root.getMessage() == null || root.getMessage().isBlank()
-                                ? connectionError(root)
-                                : root.getMessage();
-                };
+        String why = switch (root) {
+            case UnknownHostException e -> "its name is unknown";
+            case UnresolvedAddressException e -> "its name is unknown";
+            case CertificateExpiredException e -> "its certificate has expired";
+            case CertificateNotYetValidException e -> "by this machine's clock, its certificate is not valid yet";
+            case SSLException e -> "the TLS handshake failed: " + e.getMessage();
+            case TimeoutException e -> "no answer in time";
+            case IOException e when root.getClass().getSimpleName().contains("Timeout") -> "no answer in time";
+            default ->
+                root.getMessage() == null || root.getMessage().isBlank() ? connectionError(root) : root.getMessage();
+        };
         return new ClusterFailure(
                 Kind.UNREACHABLE,
                 0,

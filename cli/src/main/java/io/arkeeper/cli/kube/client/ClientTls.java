@@ -124,10 +124,11 @@ final class ClientTls {
     }
 
     private static Optional<KeyManager> key(Credentials login) {
-        return login.certificate().flatMap(certificate -> login.key()
-                .map(key -> key(
-                        new Pem("the login program's clientCertificateData", certificate),
-                        new Pem("the login program's clientKeyData", key))));
+        return login.certificate()
+                .flatMap(certificate -> login.key()
+                        .map(key -> key(
+                                new Pem("the login program's clientCertificateData", certificate),
+                                new Pem("the login program's clientKeyData", key))));
     }
 
     private static Optional<KeyManager> key(Tree user) {

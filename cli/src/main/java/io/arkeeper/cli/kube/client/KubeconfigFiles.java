@@ -71,10 +71,11 @@ public final class KubeconfigFiles {
         List<Kubeconfig.Source> sources =
                 found.stream().map(KubeconfigFiles::source).toList();
         boolean chooses = context.isPresent()
-                || sources.stream().anyMatch(source -> source.content()
-                        .text("current-context")
-                        .filter(name -> !name.isBlank())
-                        .isPresent());
+                || sources.stream()
+                        .anyMatch(source -> source.content()
+                                .text("current-context")
+                                .filter(name -> !name.isBlank())
+                                .isPresent());
         // as kubectl: a file without a current context does not hide the pod's service account
         return chooses
                 ? Kubeconfig.choose(sources, context)

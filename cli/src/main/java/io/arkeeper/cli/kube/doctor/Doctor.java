@@ -138,9 +138,10 @@ public final class Doctor {
     }
 
     private void release() {
-        snapshot.release().ifPresent(release -> release.trouble()
-                .ifPresent(trouble ->
-                        found(FindingCode.RELEASE_FAILED, "The release has a problem. " + trouble, advice(release))));
+        snapshot.release()
+                .ifPresent(release -> release.trouble()
+                        .ifPresent(trouble -> found(
+                                FindingCode.RELEASE_FAILED, "The release has a problem. " + trouble, advice(release))));
     }
 
     private String advice(HelmRelease release) {
@@ -170,9 +171,10 @@ public final class Doctor {
 
     private void restarts() {
         for (PodView pod : snapshot.pods()) {
-            Optional<Ended> recent = pod.last().filter(last -> last.at()
-                    .map(at -> Duration.between(at, snapshot.at()).compareTo(RECENTLY) < 0)
-                    .orElse(false));
+            Optional<Ended> recent = pod.last()
+                    .filter(last -> last.at()
+                            .map(at -> Duration.between(at, snapshot.at()).compareTo(RECENTLY) < 0)
+                            .orElse(false));
             boolean serves = pod.ready() && !pod.deleting();
             // A member also ends normally to carry out an order, such as a restore.
             recent.filter(last -> serves && (!last.isNormal() || snapshot.wasStoppedByKubelet(pod)))
@@ -193,9 +195,11 @@ public final class Doctor {
 
     private void placement() {
         Map<String, List<String>> byNode = new LinkedHashMap<>();
-        snapshot.pods().stream().filter(pod -> !snapshot.isObserver(pod.name())).forEach(pod -> pod.node()
-                .ifPresent(node -> byNode.computeIfAbsent(node, missing -> new ArrayList<>())
-                        .add(pod.name())));
+        snapshot.pods().stream()
+                .filter(pod -> !snapshot.isObserver(pod.name()))
+                .forEach(pod -> pod.node()
+                        .ifPresent(node -> byNode.computeIfAbsent(node, missing -> new ArrayList<>())
+                                .add(pod.name())));
         byNode.forEach((node, pods) -> {
             if (pods.size() > 1) {
                 boolean isMajority = pods.size() >= snapshot.health().majority();

@@ -160,8 +160,10 @@ final class PodAdvice {
 
     private String crashing(Crashing condition) {
         return aboutMemory(condition.last())
-                .or(() -> condition.last().failedJvm().map(lines -> "%s, and run `upgrade`; its last lines: %s"
-                        .formatted(JvmStart.ADVICE, lines)))
+                .or(() -> condition
+                        .last()
+                        .failedJvm()
+                        .map(lines -> "%s, and run `upgrade`; its last lines: %s".formatted(JvmStart.ADVICE, lines)))
                 .orElseGet(() -> MemberAdvice.afterExit(
                         condition.last().permanentFailure(),
                         READ_LOG,

@@ -129,9 +129,9 @@ public record PodView(
                 state.flatMap(found -> found.child("running")).flatMap(running -> instant(running, "startedAt")),
                 container.map(found -> found.number("restartCount", 0)).orElse(0),
                 container
-                        .flatMap(
-                                found -> found.tree("state").child("terminated").or(() -> found.tree("lastState")
-                                        .child("terminated")))
+                        .flatMap(found -> found.tree("state")
+                                .child("terminated")
+                                .or(() -> found.tree("lastState").child("terminated")))
                         .map(PodView::ended),
                 NodeOutage.ofPod(pod));
     }

@@ -88,12 +88,14 @@ record Isolation(MemberObjects members, Neighbours others) {
         List<Map<String, String>> pods = pods();
         return BETWEEN_MEMBERS.stream()
                 .filter(ports::containsKey)
-                .filter(port -> pods.stream().anyMatch(pod -> pods.stream()
-                        .filter(peer -> !peer.equals(pod))
-                        .anyMatch(peer -> !allows(
-                                direction,
-                                pod,
-                                rule -> hasPort(rule, port, ports.get(port)) && hasPeer(rule, direction, peer)))))
+                .filter(port -> pods.stream()
+                        .anyMatch(pod -> pods.stream()
+                                .filter(peer -> !peer.equals(pod))
+                                .anyMatch(peer -> !allows(
+                                        direction,
+                                        pod,
+                                        rule -> hasPort(rule, port, ports.get(port))
+                                                && hasPeer(rule, direction, peer)))))
                 .map(port -> "port " + ports.get(port))
                 .toList();
     }

@@ -41,8 +41,9 @@ public record CertificateClocks(Cluster cluster, String namespace) {
                     "it is %s on this machine and %s at the API server, and the chart would issue certificates by this machine's clock; correct the clock that is wrong (--skip-preflight overrides this)"
                             .formatted(seconds(Instant.now()), seconds(cluster.now()))));
         }
-        secretsOf(after).stream().filter(ChartSecrets::isCa).forEach(ca -> lateBegin(ca)
-                .ifPresent(begin -> checks.add(warning(ca, begin))));
+        secretsOf(after).stream()
+                .filter(ChartSecrets::isCa)
+                .forEach(ca -> lateBegin(ca).ifPresent(begin -> checks.add(warning(ca, begin))));
         return checks;
     }
 

@@ -16,8 +16,10 @@ record Claims(Requirements needs, List<ClaimView> all) {
     /** Also those of an earlier release of this name. */
     List<ClaimView> ofTheRelease() {
         return needs.volumes().stream()
-                .flatMap(volume -> all.stream().filter(claim -> claim.name()
-                        .matches(Pattern.quote(volume.template() + "-" + needs.statefulSet()) + "(-observer)?-[0-9]+")))
+                .flatMap(volume -> all.stream()
+                        .filter(claim -> claim.name()
+                                .matches(Pattern.quote(volume.template() + "-" + needs.statefulSet())
+                                        + "(-observer)?-[0-9]+")))
                 .toList();
     }
 

@@ -34,12 +34,14 @@ public record EphemeralRoom(EnsembleSnapshot now) {
     }
 
     private static Optional<Long> limit(RenderedManifest manifest) {
-        return manifest.statefulSet().flatMap(set -> set.podSpec().member()).flatMap(member -> ofVolume(member)
-                .map(bytes -> EphemeralLimit.of(
-                        bytes,
-                        PodResources.named(member.resources(), "limits", "ephemeral-storage")
-                                .map(ofPod -> ofPod.amount().longValue())
-                                .orElse(0L))));
+        return manifest.statefulSet()
+                .flatMap(set -> set.podSpec().member())
+                .flatMap(member -> ofVolume(member)
+                        .map(bytes -> EphemeralLimit.of(
+                                bytes,
+                                PodResources.named(member.resources(), "limits", "ephemeral-storage")
+                                        .map(ofPod -> ofPod.amount().longValue())
+                                        .orElse(0L))));
     }
 
     private static Optional<Long> ofVolume(ContainerView member) {

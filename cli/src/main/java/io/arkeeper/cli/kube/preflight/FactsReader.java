@@ -141,8 +141,10 @@ public final class FactsReader {
 
     private List<ClaimView> claims(Requirements needs) {
         List<ClaimView> named = cluster
-                .list(ApiResource.CLAIMS.path(namespace), Fields.ALL, claim -> Metadata.nameOf(claim)
-                        .contains(needs.statefulSet()))
+                .list(
+                        ApiResource.CLAIMS.path(namespace),
+                        Fields.ALL,
+                        claim -> Metadata.nameOf(claim).contains(needs.statefulSet()))
                 .stream()
                 .map(ClaimView::of)
                 .toList();
@@ -194,9 +196,10 @@ public final class FactsReader {
             }
         });
         return new Occupancy(
-                answer(nodes).map(all -> all.stream()
-                        .map(node -> repelling.isPresent() ? node.with(requests) : node)
-                        .toList()),
+                answer(nodes)
+                        .map(all -> all.stream()
+                                .map(node -> repelling.isPresent() ? node.with(requests) : node)
+                                .toList()),
                 repelling);
     }
 

@@ -12,12 +12,13 @@ public final class MemoryRequestCheck {
     private MemoryRequestCheck() {}
 
     public static Optional<Check> of(RenderedManifest manifest) {
-        return manifest.statefulSet().flatMap(set -> RenderedHeap.of(set)
-                .flatMap(heap -> request(set).filter(request -> !heap.isLessThan(request)))
-                .map(request -> new Check.Warn(
-                        "memory",
-                        "the request of %s only covers the heap: a member can use more than it requests, and a node that runs short of memory evicts such pods first; raise resources.requests.memory"
-                                .formatted(request.asBytes()))));
+        return manifest.statefulSet()
+                .flatMap(set -> RenderedHeap.of(set)
+                        .flatMap(heap -> request(set).filter(request -> !heap.isLessThan(request)))
+                        .map(request -> new Check.Warn(
+                                "memory",
+                                "the request of %s only covers the heap: a member can use more than it requests, and a node that runs short of memory evicts such pods first; raise resources.requests.memory"
+                                        .formatted(request.asBytes()))));
     }
 
     private static Optional<Quantity> request(StatefulSetView set) {

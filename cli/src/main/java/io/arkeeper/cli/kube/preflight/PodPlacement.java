@@ -58,15 +58,17 @@ public final class PodPlacement {
 
     /** Empty if the pod fits. */
     public Optional<String> obstacle(Tree node) {
-        return obstacleButRoom(node).or(() -> Optional.of("has too little free CPU or memory")
-                .filter(_ -> isFull.computeIfAbsent(
-                        Metadata.nameOf(node), _ -> isFull(FactsReader.node(node, _ -> false)))));
+        return obstacleButRoom(node)
+                .or(() -> Optional.of("has too little free CPU or memory")
+                        .filter(_ -> isFull.computeIfAbsent(
+                                Metadata.nameOf(node), _ -> isFull(FactsReader.node(node, _ -> false)))));
     }
 
     Optional<String> obstacleButRoom(Tree node) {
-        return obstacleWithoutPods(node).or(() -> rules.stream()
-                .flatMap(rule -> rule.obstacle(node).stream())
-                .findFirst());
+        return obstacleWithoutPods(node)
+                .or(() -> rules.stream()
+                        .flatMap(rule -> rule.obstacle(node).stream())
+                        .findFirst());
     }
 
     /** Empty if the node's state, taints and labels allow the pod. */

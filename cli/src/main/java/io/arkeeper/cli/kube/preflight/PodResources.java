@@ -37,8 +37,9 @@ record PodResources(PodSpec spec) {
     private Optional<Quantity> ofThePod(String kind, String resource) {
         Tree resources = ownResources();
         boolean isLimitARequest = kind.equals(REQUESTS)
-                && containers().stream().allMatch(container -> named(container.resources(), REQUESTS, resource)
-                        .isEmpty());
+                && containers().stream()
+                        .allMatch(container ->
+                                named(container.resources(), REQUESTS, resource).isEmpty());
         return amount(resources.tree(kind), resource)
                 .or(() -> isLimitARequest ? amount(resources.tree(LIMITS), resource) : Optional.empty())
                 .filter(amount -> OF_THE_POD.contains(resource));
@@ -85,16 +86,19 @@ record PodResources(PodSpec spec) {
     /** Whether the pod itself sets some; then its containers need not. */
     boolean areOfThePod() {
         Tree resources = ownResources();
-        return Stream.of(REQUESTS, LIMITS).anyMatch(kind -> OF_THE_POD.stream()
-                .anyMatch(resource -> resources.tree(kind).has(resource)));
+        return Stream.of(REQUESTS, LIMITS)
+                .anyMatch(kind -> OF_THE_POD.stream()
+                        .anyMatch(resource -> resources.tree(kind).has(resource)));
     }
 
     /** Whether its quality of service is BestEffort: nothing sets CPU or memory. */
     boolean areBestEffort() {
         return OF_THE_POD.stream()
-                .noneMatch(resource -> Stream.of(REQUESTS, LIMITS).anyMatch(kind -> Stream.concat(
-                                Stream.of(ownResources()), containers().stream().map(ContainerView::resources))
-                        .anyMatch(part -> Quantity.ZERO.isLessThan(
-                                named(part, kind, resource).orElse(Quantity.ZERO)))));
+                .noneMatch(resource -> Stream.of(REQUESTS, LIMITS)
+                        .anyMatch(kind -> Stream.concat(
+                                        Stream.of(ownResources()),
+                                        containers().stream().map(ContainerView::resources))
+                                .anyMatch(part -> Quantity.ZERO.isLessThan(
+                                        named(part, kind, resource).orElse(Quantity.ZERO)))));
     }
 }

@@ -25,9 +25,10 @@ final class PullSecret {
     static Optional<byte[]> config(Tree secret) {
         SecretView data = new SecretView(secret);
         return data.lenientBytes(".dockerconfigjson")
-                .or(() -> data.lenientBytes(".dockercfg").map(logins -> "{\"%s\":%s}"
-                        .formatted(AUTHS, new String(logins, UTF_8))
-                        .getBytes(UTF_8)));
+                .or(() -> data.lenientBytes(".dockercfg")
+                        .map(logins -> "{\"%s\":%s}"
+                                .formatted(AUTHS, new String(logins, UTF_8))
+                                .getBytes(UTF_8)));
     }
 
     /** The same logins, with those for {@code *.example.com} added for this host. */

@@ -34,10 +34,11 @@ record UsableNodes(Requirements needs, Optional<List<Node>> all, Set<String> hos
         if (hosts.contains(node.name())) {
             return Optional.empty();
         }
-        return unusable(node, needs.nodeSelector(), needs.tolerations()).or(() -> needs.spreadLabels().stream()
-                .filter(label -> !node.labels().containsKey(label))
-                .map(label -> "has no label " + label)
-                .findFirst());
+        return unusable(node, needs.nodeSelector(), needs.tolerations())
+                .or(() -> needs.spreadLabels().stream()
+                        .filter(label -> !node.labels().containsKey(label))
+                        .map(label -> "has no label " + label)
+                        .findFirst());
     }
 
     static Optional<String> unusable(Node node, Map<String, String> nodeSelector, List<Tree> tolerations) {

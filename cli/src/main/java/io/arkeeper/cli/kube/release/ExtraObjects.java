@@ -64,8 +64,10 @@ public record ExtraObjects(Map<String, Tree> objects) {
     private static Tree stored(Tree secret) {
         Map<String, String> data = new LinkedHashMap<>();
         secret.child("data").ifPresent(entries -> data.putAll(entries.asTexts()));
-        secret.child("stringData").ifPresent(entries -> entries.asTexts()
-                .forEach((key, text) -> data.put(key, Base64.getEncoder().encodeToString(text.getBytes(UTF_8)))));
+        secret.child("stringData")
+                .ifPresent(entries -> entries.asTexts()
+                        .forEach((key, text) ->
+                                data.put(key, Base64.getEncoder().encodeToString(text.getBytes(UTF_8)))));
         Map<String, Object> stored = secret.asMap();
         stored.remove("stringData");
         stored.put("data", data);

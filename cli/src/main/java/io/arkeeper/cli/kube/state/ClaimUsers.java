@@ -37,13 +37,19 @@ public record ClaimUsers(Cluster cluster, String namespace) {
         }
         List<String> names = claims.stream().map(ClaimView::name).toList();
         Map<String, String> users = new HashMap<>();
-        cluster.forEach(ApiResource.PODS.path(namespace), POD, pod -> PodSpec.of(pod)
-                .claimNames()
-                .filter(claim -> names.contains(claim) && !isIgnored.test(Metadata.nameOf(pod)))
-                .forEach(claim -> users.putIfAbsent(claim, "the pod " + Metadata.nameOf(pod))));
-        cluster.forEach(ApiResource.STATEFUL_SETS.path(namespace), SET, set -> names.stream()
-                .filter(claim -> uses(new StatefulSetView(set), claim) && !isIgnored.test(Metadata.nameOf(set)))
-                .forEach(claim -> users.putIfAbsent(claim, "the StatefulSet " + Metadata.nameOf(set))));
+        cluster.forEach(
+                ApiResource.PODS.path(namespace),
+                POD,
+                pod -> PodSpec.of(pod)
+                        .claimNames()
+                        .filter(claim -> names.contains(claim) && !isIgnored.test(Metadata.nameOf(pod)))
+                        .forEach(claim -> users.putIfAbsent(claim, "the pod " + Metadata.nameOf(pod))));
+        cluster.forEach(
+                ApiResource.STATEFUL_SETS.path(namespace),
+                SET,
+                set -> names.stream()
+                        .filter(claim -> uses(new StatefulSetView(set), claim) && !isIgnored.test(Metadata.nameOf(set)))
+                        .forEach(claim -> users.putIfAbsent(claim, "the StatefulSet " + Metadata.nameOf(set))));
         return claims.stream()
                 .map(claim -> claim.withUser(Optional.ofNullable(users.get(claim.name()))))
                 .toList();

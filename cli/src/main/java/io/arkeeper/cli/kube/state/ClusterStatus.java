@@ -58,10 +58,11 @@ public final class ClusterStatus {
                 .put("namespace", snapshot.namespace())
                 .put("remarks", remarks)
                 .put("external", external);
-        snapshot.release().ifPresent(release -> fields.put("chart", release.chart())
-                .put("revision", release.revision())
-                .put("helmStatus", release.status())
-                .put("edited", editedObjects()));
+        snapshot.release()
+                .ifPresent(release -> fields.put("chart", release.chart())
+                        .put("revision", release.revision())
+                        .put("helmStatus", release.status())
+                        .put("edited", editedObjects()));
         Optional<QuorumStatus> quorum = Optional.empty();
         if (snapshot.isInstalled()) {
             quorum = Optional.of(new QuorumStatus(
@@ -70,8 +71,9 @@ public final class ClusterStatus {
                     snapshot.wanted(),
                     snapshot.change(),
                     snapshot.missingRight().isPresent()));
-            snapshot.budget().ifPresent(budget -> fields.put("minAvailable", budget.minAvailable())
-                    .put("disruptionsAllowed", budget.disruptionsAllowed()));
+            snapshot.budget()
+                    .ifPresent(budget -> fields.put("minAvailable", budget.minAvailable())
+                            .put("disruptionsAllowed", budget.disruptionsAllowed()));
         }
         List<MemberRow> members = Stream.concat(
                         snapshot.conditions().stream().map(condition -> row(condition, false)),
@@ -125,8 +127,9 @@ public final class ClusterStatus {
                     .formatted(RollPlan.remaining(snapshot, rolling)));
         }
         Map<String, MemberReport> members = new LinkedHashMap<>();
-        snapshot.conditions().forEach(condition -> snapshot.member(condition.pod())
-                .ifPresent(view -> members.put(condition.pod(), view)));
+        snapshot.conditions()
+                .forEach(condition ->
+                        snapshot.member(condition.pod()).ifPresent(view -> members.put(condition.pod(), view)));
         remarks.addAll(ApplyFailureRemarks.of(members.values()));
         remarks.addAll(new HealingChecks(snapshot.name(), members).remarks(health));
         UnfinishedGrowth.of(snapshot)
@@ -165,12 +168,15 @@ public final class ClusterStatus {
                         "diskUsedPercent",
                         report.flatMap(member -> member.disk().usage()).map(DiskUsage::usedPercent))
                 .put("leaving", leaving);
-        snapshot.pod(condition.pod()).ifPresent(pod -> fields.put("node", pod.node())
-                .put("nodeDownSince", pod.outage().flatMap(NodeOutage::since).map(Instant::toString))
-                .put("restarts", pod.restarts())
-                .put("since", pod.since().toString())
-                .put("lastExit", pod.last().map(last -> last.exitCode()))
-                .put("lastExitReason", pod.last().map(PodCondition::meaning)));
+        snapshot.pod(condition.pod())
+                .ifPresent(pod -> fields.put("node", pod.node())
+                        .put(
+                                "nodeDownSince",
+                                pod.outage().flatMap(NodeOutage::since).map(Instant::toString))
+                        .put("restarts", pod.restarts())
+                        .put("since", pod.since().toString())
+                        .put("lastExit", pod.last().map(last -> last.exitCode()))
+                        .put("lastExitReason", pod.last().map(PodCondition::meaning)));
         return new MemberRow(
                 condition.pod(),
                 report,

@@ -93,8 +93,10 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
         }
         return voters(labelled).findAny().isPresent()
                 ? labelled
-                : cluster.list(ApiResource.STATEFUL_SETS.path(namespace), Fields.ALL, set -> OtherChart.of(set)
-                        .isEmpty());
+                : cluster.list(
+                        ApiResource.STATEFUL_SETS.path(namespace),
+                        Fields.ALL,
+                        set -> OtherChart.of(set).isEmpty());
     }
 
     private List<Tree> pods(List<Tree> sets, List<Tree> labelled) {
@@ -148,8 +150,9 @@ public record EnsembleObjects(Cluster cluster, String namespace, String name) {
         List<String> names = known.stream().map(Metadata::nameOf).toList();
         List<CompletableFuture<Optional<Tree>>> asked = sets.stream()
                 .flatMap(set -> new StatefulSetView(set)
-                        .claimTemplateNames().stream().flatMap(template -> EnsembleSet.of(set).podNames().stream()
-                                .map(pod -> template + "-" + pod)))
+                        .claimTemplateNames().stream()
+                                .flatMap(template ->
+                                        EnsembleSet.of(set).podNames().stream().map(pod -> template + "-" + pod)))
                 .filter(claim -> !names.contains(claim))
                 .map(claim -> ask(() -> named(ApiResource.CLAIMS, claim)))
                 .toList();

@@ -42,8 +42,9 @@ final class ExternalAccessReader {
 
     /** Throws no {@link ClusterFailure}, because no command depends on the result. */
     static Optional<ExternalAccess> read(EnsembleObjects objects, EnsembleSnapshot now) {
-        return now.set().filter(set -> set.replicas() > 0).flatMap(set -> new ExternalAccessReader(objects, set)
-                .read());
+        return now.set()
+                .filter(set -> set.replicas() > 0)
+                .flatMap(set -> new ExternalAccessReader(objects, set).read());
     }
 
     private Optional<ExternalAccess> read() {

@@ -89,10 +89,13 @@ final class GrowthCheck {
 
     private Stream<String> classes() {
         return byClass().entrySet().stream()
-                .flatMap(group -> obstacle(group.getKey()).stream().map(why -> "%s cannot be enlarged: %s"
-                        .formatted(
-                                group.getValue().stream().map(MemberClaim::name).collect(Collectors.joining(", ")),
-                                why)));
+                .flatMap(group -> obstacle(group.getKey()).stream()
+                        .map(why -> "%s cannot be enlarged: %s"
+                                .formatted(
+                                        group.getValue().stream()
+                                                .map(MemberClaim::name)
+                                                .collect(Collectors.joining(", ")),
+                                        why)));
     }
 
     /** If the user may not read the class, the dry run decides. */
@@ -148,8 +151,10 @@ final class GrowthCheck {
     private static Optional<Quantity> left(Tree quota, String resource) {
         Quantity used =
                 Quantity.of(quota.tree("status").tree("used").text(resource).orElse("0"));
-        return quota.tree("spec").tree("hard").text(resource).map(hard -> Quantity.of(hard)
-                .minus(used));
+        return quota.tree("spec")
+                .tree("hard")
+                .text(resource)
+                .map(hard -> Quantity.of(hard).minus(used));
     }
 
     /** The claims of pods that are being removed may be deleted with them. */
@@ -165,15 +170,18 @@ final class GrowthCheck {
     }
 
     private Stream<String> dryRuns() {
-        Stream<String> ofClaims = small.stream().flatMap(claim -> refusal(() ->
-                        cluster.patch(ApiResource.CLAIMS.path(namespace, claim.name()) + DRY_RUN, claim.request()))
-                .map(e -> "claim %s: %s".formatted(claim.name(), e.getMessage())));
+        Stream<String> ofClaims = small.stream()
+                .flatMap(claim -> refusal(() -> cluster.patch(
+                                ApiResource.CLAIMS.path(namespace, claim.name()) + DRY_RUN, claim.request()))
+                        .map(e -> "claim %s: %s".formatted(claim.name(), e.getMessage())));
         // the server looks for the name last, and the old StatefulSet still counts for a quota
-        Stream<String> ofSets = plan.setsToReplace().stream().flatMap(set -> refusal(() -> cluster.post(
-                        ApiResource.STATEFUL_SETS.path(namespace) + DRY_RUN,
-                        SavedSets.copy(ClaimTemplates.withSizes(set, plan.largerSizes(set)))))
-                .filter(e -> e.code() != CONFLICT && !e.getMessage().contains("exceeded quota"))
-                .map(e -> "StatefulSet %s could not be created again: %s".formatted(set.name(), e.getMessage())));
+        Stream<String> ofSets = plan.setsToReplace().stream()
+                .flatMap(set -> refusal(() -> cluster.post(
+                                ApiResource.STATEFUL_SETS.path(namespace) + DRY_RUN,
+                                SavedSets.copy(ClaimTemplates.withSizes(set, plan.largerSizes(set)))))
+                        .filter(e -> e.code() != CONFLICT && !e.getMessage().contains("exceeded quota"))
+                        .map(e ->
+                                "StatefulSet %s could not be created again: %s".formatted(set.name(), e.getMessage())));
         return Stream.concat(ofClaims, ofSets);
     }
 

@@ -79,9 +79,10 @@ public final class GrowthPlan {
         Map<String, Tree> objects = new LinkedHashMap<>(after.objects());
         for (StatefulSetView present : setsToReplace()) {
             Map<String, String> sizes = ClaimTemplates.sizes(present);
-            objects.computeIfPresent("StatefulSet/" + present.name(), (_, set) -> ClaimTemplates.withSizes(
-                            new StatefulSetView(set), sizes)
-                    .object());
+            objects.computeIfPresent(
+                    "StatefulSet/" + present.name(),
+                    (_, set) -> ClaimTemplates.withSizes(new StatefulSetView(set), sizes)
+                            .object());
         }
         return new RenderedManifest(objects);
     }
@@ -131,12 +132,14 @@ public final class GrowthPlan {
     /** For the user. */
     List<String> lines(List<MemberClaim> claims) {
         return Stream.concat(
-                        claims.stream().filter(MemberClaim::needsRequest).map(claim -> "enlarge claim %s: %s → %s%s"
-                                .formatted(
-                                        claim.name(),
-                                        ClaimTemplates.requested(claim.object()),
-                                        claim.wanted(),
-                                        claim.isUsed() ? "" : " (its member has no pod)")),
+                        claims.stream()
+                                .filter(MemberClaim::needsRequest)
+                                .map(claim -> "enlarge claim %s: %s → %s%s"
+                                        .formatted(
+                                                claim.name(),
+                                                ClaimTemplates.requested(claim.object()),
+                                                claim.wanted(),
+                                                claim.isUsed() ? "" : " (its member has no pod)")),
                         setsToReplace().stream()
                                 .map(set -> "create StatefulSet %s again with the new size; its pods keep running"
                                         .formatted(set.name())))

@@ -72,13 +72,15 @@ public record LocalVolumes(List<String> assignments, List<Volume> volumes, Optio
         int nodes = request.hosts().size();
         int each = Math.ceilDiv(needs.servers(), nodes) + Math.ceilDiv(needs.observers(), nodes);
         Map<String, Map<String, String>> labels = new HashMap<>();
-        needs.volumes().forEach(volume -> volume.selector()
-                .ifPresent(selector -> labels.put(volume.template(), selector.example())));
+        needs.volumes()
+                .forEach(volume ->
+                        volume.selector().ifPresent(selector -> labels.put(volume.template(), selector.example())));
         List<Volume> volumes = new ArrayList<>();
         for (Host host : request.hosts()) {
-            ClaimTemplates.sizes(set).forEach((template, size) -> IntStream.rangeClosed(1, each)
-                    .forEach(number -> volumes.add(
-                            volume(request, host, template, size, number, labels.getOrDefault(template, Map.of())))));
+            ClaimTemplates.sizes(set)
+                    .forEach((template, size) -> IntStream.rangeClosed(1, each)
+                            .forEach(number -> volumes.add(volume(
+                                    request, host, template, size, number, labels.getOrDefault(template, Map.of())))));
         }
         return new LocalVolumes(assignments, volumes, owner(set.podSpec()));
     }
@@ -106,11 +108,12 @@ public record LocalVolumes(List<String> assignments, List<Volume> volumes, Optio
                                         volume.template(),
                                         volume.storageClass().orElse(""),
                                         request.storageClass(volume.template()))));
-        needs.volumes().forEach(volume -> volume.selector()
-                .filter(selector -> !selector.selects(selector.example()))
-                .ifPresent(selector -> problems.add(
-                        "no labels were found that fit the selector %s of the claims %s; use matchLabels, or remove claimSelector: the storage class already reserves the volumes"
-                                .formatted(selector, volume.template()))));
+        needs.volumes()
+                .forEach(volume -> volume.selector()
+                        .filter(selector -> !selector.selects(selector.example()))
+                        .ifPresent(selector -> problems.add(
+                                "no labels were found that fit the selector %s of the claims %s; use matchLabels, or remove claimSelector: the storage class already reserves the volumes"
+                                        .formatted(selector, volume.template()))));
         if (needs.oneNodeEach() && request.hosts().size() < needs.nodes()) {
             problems.add(
                     "--nodes names %s, and the members need %d; name more nodes, or add --set servers=1 or --set antiAffinity=soft"

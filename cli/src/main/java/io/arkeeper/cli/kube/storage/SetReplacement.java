@@ -100,8 +100,9 @@ final class SetReplacement {
         List<Tree> owned = ownedClaims(set);
         if (set.deletesItsClaims()) {
             cluster.patch(path(set), Map.of("spec", Map.of(POLICY, Map.of("whenDeleted", "Retain"))));
-            await("Kubernetes has not noticed the change of StatefulSet " + set.name(), () -> unchanged(set)
-                    .isNoticed());
+            await(
+                    "Kubernetes has not noticed the change of StatefulSet " + set.name(),
+                    () -> unchanged(set).isNoticed());
         }
         await("StatefulSet %s still owns volume claims".formatted(set.name()), () -> {
             List<Tree> left = ownedClaims(set);
@@ -112,9 +113,10 @@ final class SetReplacement {
     }
 
     private List<Tree> ownedClaims(StatefulSetView set) {
-        return cluster.list(ApiResource.CLAIMS.path(namespace), Fields.ALL, claim -> references(claim, set)
-                .findAny()
-                .isPresent());
+        return cluster.list(
+                ApiResource.CLAIMS.path(namespace),
+                Fields.ALL,
+                claim -> references(claim, set).findAny().isPresent());
     }
 
     /** The controller does this only for claims that have a pod. */

@@ -59,8 +59,9 @@ public record OutsideServers(Optional<String> servers, Optional<Path> config) {
     FollowOrder order(OldSettings settings) {
         FollowOrder order = orderByName(settings);
         Map<String, String> addresses = new HashMap<>();
-        order.servers().all().forEach(server -> address(server.host())
-                .ifPresent(found -> addresses.put(server.host(), found)));
+        order.servers()
+                .all()
+                .forEach(server -> address(server.host()).ifPresent(found -> addresses.put(server.host(), found)));
         return new FollowOrder(order.servers(), order.credentials(), addresses);
     }
 

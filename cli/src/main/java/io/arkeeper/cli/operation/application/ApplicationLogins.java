@@ -94,9 +94,9 @@ public final class ApplicationLogins {
             // A member tells which logins it knows, but not their passwords. So a new password never gets a login that
             // a member
             // still has from a deleted Secret.
-            List<String> used =
-                    logins(Stream.concat(logins.stream(), members().stream().flatMap(member -> known(member)
-                            .map(Login::name))));
+            List<String> used = logins(Stream.concat(
+                    logins.stream(),
+                    members().stream().flatMap(member -> known(member).map(Login::name))));
             String next = used.isEmpty() ? name : name + "." + (number(used.getLast()) + 1);
             // A concurrent run may have created the first password while the members were asked.
             boolean isNeeded =
@@ -176,10 +176,11 @@ public final class ApplicationLogins {
             listener.step("removed %s from the Secret %s".formatted(String.join(", ", former), passwords.secretName()));
         }
         await(
-                member -> obstacle(member, login).or(() -> logins(known(member).map(Login::name)).stream()
-                        .filter(each -> number(each) < number(login))
-                        .findFirst()
-                        .map(each -> "still accepts " + each)),
+                member -> obstacle(member, login)
+                        .or(() -> logins(known(member).map(Login::name)).stream()
+                                .filter(each -> number(each) < number(login))
+                                .findFirst()
+                                .map(each -> "still accepts " + each)),
                 "run the command again");
         listener.step("all members accept %s, and no earlier login".formatted(login));
     }
@@ -238,8 +239,9 @@ public final class ApplicationLogins {
 
     /** Why a client with this login cannot rely on this member yet, as the end of a sentence. */
     private Optional<String> obstacle(MemberApplications member, String login) {
-        return obstacle(member).or(() -> Optional.of("does not have the password of " + login)
-                .filter(_ -> known(member).noneMatch(each -> each.name().equals(login))));
+        return obstacle(member)
+                .or(() -> Optional.of("does not have the password of " + login)
+                        .filter(_ -> known(member).noneMatch(each -> each.name().equals(login))));
     }
 
     private Optional<String> obstacle(MemberApplications member) {

@@ -152,8 +152,9 @@ record LiveRelease(
 
     /** The chart's Secret for clients outlives a change to another CA, so it counts only with the members' CAs. */
     Optional<ClientCertificate> clientCertificate() {
-        return secret(voters.name() + "-tls-client").map(ClientCertificate::of).filter(client -> client.authorities()
-                .equals(authorities()));
+        return secret(voters.name() + "-tls-client")
+                .map(ClientCertificate::of)
+                .filter(client -> client.authorities().equals(authorities()));
     }
 
     /** The name of the Secret that members mount as this volume. */

@@ -57,10 +57,13 @@ record PresentReader(BackupMembers members) {
     private long awaitArchived(MemberReport leader, long zxid, String order) throws InterruptedException {
         members.post(leader, "/backup", order);
         Stopwatch waiting = Stopwatch.sinceNow();
-        BackupMembers.await(TO_ARCHIVE, () -> backup(leader)
-                .map(backup -> archived(backup) >= zxid
-                        || (backup.problem().isPresent() && waiting.elapsed().compareTo(TO_TRY_AGAIN) > 0))
-                .orElse(true));
+        BackupMembers.await(
+                TO_ARCHIVE,
+                () -> backup(leader)
+                        .map(backup -> archived(backup) >= zxid
+                                || (backup.problem().isPresent()
+                                        && waiting.elapsed().compareTo(TO_TRY_AGAIN) > 0))
+                        .orElse(true));
         return backup(leader).map(PresentReader::archived).orElse(-1L);
     }
 

@@ -48,8 +48,10 @@ public record History(BackupTasks tasks, UndoCommand undo, Optional<Integer> tim
         ZnodeChanges read = run(
                         "changes",
                         request(path, subtree, limit)
-                                .put("since", from.map(typed -> moment("--since", typed)
-                                        .toString()))
+                                .put(
+                                        "since",
+                                        from.map(typed ->
+                                                moment("--since", typed).toString()))
                                 .put(
                                         "until",
                                         to.map(typed -> moment("--until", typed))

@@ -83,9 +83,11 @@ final class ClusterWatch {
 
     /** Until the process of every voter answers. */
     EnsembleSnapshot untilAllAnswer(Duration timeout) throws InterruptedException {
-        return until(timeout, now -> now.set()
-                .filter(set -> set.podNames().stream().map(now::member).allMatch(Optional::isPresent))
-                .map(_ -> now));
+        return until(
+                timeout,
+                now -> now.set()
+                        .filter(set -> set.podNames().stream().map(now::member).allMatch(Optional::isPresent))
+                        .map(_ -> now));
     }
 
     private <T> T until(Duration timeout, Function<EnsembleSnapshot, Optional<T>> goal) throws InterruptedException {

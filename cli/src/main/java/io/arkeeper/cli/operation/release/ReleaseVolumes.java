@@ -42,13 +42,14 @@ record ReleaseVolumes(Optional<StatefulSetView> set, List<String> extraSets) {
         if (endsWithPod(DATA)) {
             lost.add("all znodes, which are on volumes that end with the pods (ephemeral is true)");
         }
-        backupFolder().ifPresent(folder -> volumeAt(folder).ifPresent(volume -> {
-            if (endsWithPod(volume)) {
-                lost.add("the backup in %s, which is on a volume that ends with the pods".formatted(folder));
-            } else if (claims.stream().anyMatch(claim -> isBehind(volume, claim))) {
-                lost.add("the backup in %s, which is on these claims".formatted(folder));
-            }
-        }));
+        backupFolder()
+                .ifPresent(folder -> volumeAt(folder).ifPresent(volume -> {
+                    if (endsWithPod(volume)) {
+                        lost.add("the backup in %s, which is on a volume that ends with the pods".formatted(folder));
+                    } else if (claims.stream().anyMatch(claim -> isBehind(volume, claim))) {
+                        lost.add("the backup in %s, which is on these claims".formatted(folder));
+                    }
+                }));
         return lost;
     }
 

@@ -229,14 +229,14 @@ public record Uninstall(ClusterRelease target, Listener listener, Request reques
         Stream<String> ofClaims = before.claims().stream()
                 .filter(volumes::isOfMember)
                 .map(claim -> claim.name().replaceFirst("^[^-]+-(.+)-[0-9]+$", "$1"));
-        return ClusterFailure.unlessForbidden(
-                        () -> Stream.concat(before.set().map(EnsembleSet::name).stream(), ofClaims)
-                                .distinct()
-                                .map(set -> set + "-applications")
-                                .filter(secret -> target.cluster()
-                                        .get(ApiResource.SECRETS.path(target.namespace(), secret))
-                                        .isPresent())
-                                .toList())
+        return ClusterFailure.unlessForbidden(() -> Stream.concat(
+                                before.set().map(EnsembleSet::name).stream(), ofClaims)
+                        .distinct()
+                        .map(set -> set + "-applications")
+                        .filter(secret -> target.cluster()
+                                .get(ApiResource.SECRETS.path(target.namespace(), secret))
+                                .isPresent())
+                        .toList())
                 .orElse(List.of());
     }
 

@@ -27,11 +27,14 @@ public record MemberResync(Ensemble ensemble, Duration timeout, Listener listene
                         ExitCode.NOT_RUNNING,
                         "%s does not answer; its process must be running for this command".formatted(pod)));
         new MemberCopies(ensemble).requireKept(List.of(before));
-        new MemberRooms(ensemble, listener).requireForResync(before, () -> ensemble.pods().stream()
-                .flatMap(other -> disks.self(other).stream())
-                .filter(other -> other.ready() && other.id() != before.id())
-                .flatMap(other -> other.load().stream())
-                .findFirst());
+        new MemberRooms(ensemble, listener)
+                .requireForResync(
+                        before,
+                        () -> ensemble.pods().stream()
+                                .flatMap(other -> disks.self(other).stream())
+                                .filter(other -> other.ready() && other.id() != before.id())
+                                .flatMap(other -> other.load().stream())
+                                .findFirst());
         HttpGet.Answer answer = ensemble.postControl(pod, Ensemble.controlPort(before), "/resync", "");
         if (!answer.isSuccess()) {
             throw new CommandFailure(

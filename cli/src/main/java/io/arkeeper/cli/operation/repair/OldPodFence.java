@@ -24,14 +24,16 @@ record OldPodFence(Connection connection, String pod) {
         Map<String, CompletableFuture<HttpGet.Answer>> asked = new TreeMap<>();
         now.members().forEach((voter, report) -> {
             if (report.ready() && !now.isObserver(voter) && !voter.equals(pod)) {
-                asked.put(voter, ParallelRequests.ask(() -> connection
-                        .cluster()
-                        .tell(
-                                new PodName(connection.namespace(), voter),
-                                Ensemble.controlPort(report),
-                                "/fence",
-                                order,
-                                TO_FENCE)));
+                asked.put(
+                        voter,
+                        ParallelRequests.ask(() -> connection
+                                .cluster()
+                                .tell(
+                                        new PodName(connection.namespace(), voter),
+                                        Ensemble.controlPort(report),
+                                        "/fence",
+                                        order,
+                                        TO_FENCE)));
             }
         });
         asked.forEach((voter, answer) -> requireFenced(

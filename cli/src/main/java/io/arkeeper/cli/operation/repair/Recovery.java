@@ -70,11 +70,10 @@ public final class Recovery {
                 .filter(pod -> found.get(pod).data().isPresent())
                 .toList();
         Unapplied unapplied = new Unapplied(disks.applyFailures(withData), skipped);
-        Reform reform =
-                switch (RecoveryPlan.of(found, choices, unapplied)) {
-                    case Refuse refuse -> throw new CommandFailure(exitCode(refuse), refuse.why());
-                    case Reform planned -> planned;
-                };
+        Reform reform = switch (RecoveryPlan.of(found, choices, unapplied)) {
+            case Refuse refuse -> throw new CommandFailure(exitCode(refuse), refuse.why());
+            case Reform planned -> planned;
+        };
         requireCopiesKept(reform);
         requireAble(reform);
         listener.showAndRequire(consequence(reform));
@@ -137,10 +136,13 @@ public final class Recovery {
         String chosen = reform.from().pod();
         for (DiskSummary other : reform.setAside()) {
             request(other.pod(), "/resync", chosen);
-            await(other.pod(), "move its data aside", () -> disks.self(other.pod())
-                    .filter(self ->
-                            self.disk().content().isPresent() && !self.disk().holdsData())
-                    .isPresent());
+            await(
+                    other.pod(),
+                    "move its data aside",
+                    () -> disks.self(other.pod())
+                            .filter(self -> self.disk().content().isPresent()
+                                    && !self.disk().holdsData())
+                            .isPresent());
             listener.step("%s moved its data aside".formatted(other.pod()));
         }
         String restorable = Zxid.text(reform.from().restorable());
@@ -151,9 +153,10 @@ public final class Recovery {
                 restorable,
                 !reform.from().starts());
         request(chosen, RecoveryOrder.PATH, JsonText.of(order.toMap()));
-        await(chosen, "serve", () -> disks.self(chosen)
-                .filter(MemberReport::ready)
-                .isPresent());
+        await(
+                chosen,
+                "serve",
+                () -> disks.self(chosen).filter(MemberReport::ready).isPresent());
         listener.step("%s serves again with its data up to %s".formatted(chosen, restorable));
         await(chosen, "sync all others and give them their votes", this::allServe);
         listener.step("all members serve again");
@@ -178,11 +181,12 @@ public final class Recovery {
     private boolean allServe() {
         List<Optional<MemberReport>> members =
                 client.pods().stream().map(disks::self).toList();
-        return members.stream().allMatch(self -> self.filter(MemberReport::ready)
-                .flatMap(MemberReport::config)
-                .map(EnsembleConfig::voters)
-                .filter(voters -> voters.size() == members.size())
-                .isPresent());
+        return members.stream()
+                .allMatch(self -> self.filter(MemberReport::ready)
+                        .flatMap(MemberReport::config)
+                        .map(EnsembleConfig::voters)
+                        .filter(voters -> voters.size() == members.size())
+                        .isPresent());
     }
 
     private void await(String pod, String action, BooleanSupplier done) throws InterruptedException {

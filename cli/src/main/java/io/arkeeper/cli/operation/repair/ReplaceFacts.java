@@ -78,8 +78,9 @@ record ReplaceFacts(Tree set, List<String> addresses, PodPlacement placement, Li
                         .map(bound -> new Volume(
                                 Metadata.nameOf(claim),
                                 own.contains(Metadata.nameOf(claim))
-                                        && OF_THE_DATABASE.stream().anyMatch(kind -> Metadata.nameOf(claim)
-                                                .equals(kind + "-" + pod)),
+                                        && OF_THE_DATABASE.stream()
+                                                .anyMatch(kind ->
+                                                        Metadata.nameOf(claim).equals(kind + "-" + pod)),
                                 Metadata.isDeleting(claim),
                                 cluster.get(ApiResource.VOLUMES.clusterPath(bound))
                                         .orElseThrow(() -> new CommandFailure(

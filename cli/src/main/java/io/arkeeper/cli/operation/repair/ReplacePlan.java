@@ -112,9 +112,10 @@ final class ReplacePlan {
     /** Kubernetes has deleted the old pod, and the new one waits for a volume that no working node can use. */
     private boolean isStranded(PodView waiting) {
         return waiting.node().isEmpty()
-                && facts.database().stream().anyMatch(volume -> facts.nodes().stream()
-                        .filter(ReplacePlan::isReady)
-                        .noneMatch(volume::isUsableOn));
+                && facts.database().stream()
+                        .anyMatch(volume -> facts.nodes().stream()
+                                .filter(ReplacePlan::isReady)
+                                .noneMatch(volume::isUsableOn));
     }
 
     private Deletion delete(PodView old, Optional<String> deadNode, boolean discards) {
@@ -230,11 +231,13 @@ final class ReplacePlan {
     }
 
     private Optional<String> obstacle(Tree node) {
-        return facts.placement().obstacle(node).or(() -> facts.volumes().stream()
-                .filter(volume -> !volume.holdsDatabase() && !volume.isUsableOn(node))
-                .findFirst()
-                .map(volume ->
-                        "cannot use the claim %s, which this command does not delete".formatted(volume.claim())));
+        return facts.placement()
+                .obstacle(node)
+                .or(() -> facts.volumes().stream()
+                        .filter(volume -> !volume.holdsDatabase() && !volume.isUsableOn(node))
+                        .findFirst()
+                        .map(volume -> "cannot use the claim %s, which this command does not delete"
+                                .formatted(volume.claim())));
     }
 
     static CommandFailure refusal(int code, String sentence) {

@@ -118,8 +118,8 @@ final class LogFilter {
         String text = control.find() ? line.substring(0, control.start()) + Masker.MASK : line;
         for (Pattern data : DATA) {
             text = data.matcher(text)
-                    .replaceAll(
-                            found -> Matcher.quoteReplacement(found.group().substring(0, found.start(1) - found.start())
+                    .replaceAll(found ->
+                            Matcher.quoteReplacement(found.group().substring(0, found.start(1) - found.start())
                                     + Masker.MASK
                                     + found.group().substring(found.end(1) - found.start())));
         }

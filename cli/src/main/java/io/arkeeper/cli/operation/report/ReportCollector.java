@@ -64,8 +64,8 @@ final class ReportCollector {
         Map<String, Future<List<Tree>>> objects = requests.startAll(records.objects(), Function.identity());
         Future<Map<String, Future<List<byte[]>>>> secrets =
                 requests.start(() -> requests.startAll(records.secrets(), Function.identity()));
-        Future<Map<String, Future<Log>>> logs = requests.start(
-                () -> requests.startAll(records.logs(), log -> new Log(LogFilter.of(log.text()), log.isWhole())));
+        Future<Map<String, Future<Log>>> logs = requests.start(() ->
+                requests.startAll(records.logs(), log -> new Log(LogFilter.of(log.text()), log.isWhole())));
         Future<List<MemberRequests>> members = requests.start(() -> ensemble.pods().stream()
                 .map(pod -> MemberRequests.start(ensemble, pod, () -> configuredControlPort(values), requests))
                 .toList());

@@ -180,10 +180,11 @@ record ClientChecks(List<MemberLoad> members, LoadNames names, TreeChecks tree) 
                 .filter(client -> client.writes() > 0 && 2 * client.bytes() >= path.bytes())
                 .max(Comparator.comparing((Load client) -> client.topPath().equals(path.path()))
                         .thenComparingLong(Load::bytes))
-                .flatMap(client -> client.caller().map(caller -> " The client is %s%s."
-                        .formatted(
-                                client.topPath().equals(path.path()) ? "" : "probably ",
-                                names.client(caller, client.last()))))
+                .flatMap(client -> client.caller()
+                        .map(caller -> " The client is %s%s."
+                                .formatted(
+                                        client.topPath().equals(path.path()) ? "" : "probably ",
+                                        names.client(caller, client.last()))))
                 .orElse("");
     }
 

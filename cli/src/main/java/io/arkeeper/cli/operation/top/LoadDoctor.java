@@ -89,9 +89,10 @@ public final class LoadDoctor {
 
     private static SequencedMap<String, MemberReport> reports(StatusReport status) {
         SequencedMap<String, MemberReport> reports = new LinkedHashMap<>();
-        status.members().forEach(row -> row.report()
-                .filter(report -> report.load().isPresent())
-                .ifPresent(report -> reports.put(row.name(), report)));
+        status.members()
+                .forEach(row -> row.report()
+                        .filter(report -> report.load().isPresent())
+                        .ifPresent(report -> reports.put(row.name(), report)));
         return reports;
     }
 

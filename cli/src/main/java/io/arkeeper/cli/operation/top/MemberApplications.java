@@ -31,9 +31,10 @@ public record MemberApplications(String pod, Optional<MemberReport> member, Opti
      */
     public static List<MemberApplications> ofAll(Ensemble ensemble, StatusReport status) {
         Map<String, Integer> ports = new HashMap<>();
-        status.members().forEach(row -> row.report()
-                .filter(member -> !member.isBefore030())
-                .ifPresent(member -> ports.put(row.name(), Ensemble.controlPort(member))));
+        status.members()
+                .forEach(row -> row.report()
+                        .filter(member -> !member.isBefore030())
+                        .ifPresent(member -> ports.put(row.name(), Ensemble.controlPort(member))));
         Map<String, ApplicationsReport> reports = MemberAnswers.ask(
                         ensemble,
                         List.copyOf(ports.keySet()),

@@ -65,8 +65,9 @@ record MergedApplications(List<MemberApplications> members, Workloads workloads)
                 .toList();
         List<String> withoutPassword = members.stream()
                 .filter(member -> member.report().isPresent()
-                        && member.logins().noneMatch(login -> Application.nameOf(login.name())
-                                .equals(shown.name())))
+                        && member.logins()
+                                .noneMatch(login ->
+                                        Application.nameOf(login.name()).equals(shown.name())))
                 .map(MemberApplications::pod)
                 .toList();
         return new Entry(

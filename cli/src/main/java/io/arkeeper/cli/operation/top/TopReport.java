@@ -97,9 +97,11 @@ public record TopReport(
                 .put("from", from)
                 .put("to", to)
                 .put("unanswered", unanswered)
-                .put("shorter", each(shorter.keySet(), pod -> new FieldWriter()
-                        .put("member", pod)
-                        .put("since", shorter.get(pod))))
+                .put(
+                        "shorter",
+                        each(
+                                shorter.keySet(),
+                                pod -> new FieldWriter().put("member", pod).put("since", shorter.get(pod))))
                 .put("notes", notes)
                 .put("requestsPerSecond", Rates.rounded(all))
                 .put("clients", each(clients, client -> client.fields(all)))

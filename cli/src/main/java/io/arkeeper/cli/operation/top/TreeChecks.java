@@ -60,8 +60,10 @@ record TreeChecks(List<MemberLoad> members, LoadNames names, String raiseHeap) {
 
     /** The leader refuses a change that would pass the limit, so a full tree is a little below it. */
     private Optional<Finding> mark(Kind kind, String room, String enlarge) {
-        boolean refuses = members.stream().anyMatch(member -> member.load().overloads().stream()
-                .anyMatch(overload -> overload.kind().equals(kind.label()) && ClientChecks.lasts(overload, member)));
+        boolean refuses = members.stream()
+                .anyMatch(member -> member.load().overloads().stream()
+                        .anyMatch(overload ->
+                                overload.kind().equals(kind.label()) && ClientChecks.lasts(overload, member)));
         return near(kind).map(use -> {
             boolean isFull = refuses || use.percent() >= 100;
             return (isFull ? FindingCode.TREE_FULL : FindingCode.TREE_ALMOST_FULL)

@@ -116,8 +116,9 @@ public final class Workloads {
     private static void add(List<Pod> found, Index known) {
         Map<String, List<Pod>> pods = new HashMap<>();
         for (Pod pod : found) {
-            pod.addresses().forEach(address -> pods.computeIfAbsent(canonical(address), _ -> new ArrayList<>())
-                    .add(pod));
+            pod.addresses()
+                    .forEach(address -> pods.computeIfAbsent(canonical(address), _ -> new ArrayList<>())
+                            .add(pod));
             List<String> ofNode = pod.hostNetwork() ? pod.addresses() : pod.nodeAddresses();
             pod.node().ifPresent(node -> ofNode.forEach(address -> known.nodes().put(canonical(address), node)));
         }

@@ -89,9 +89,11 @@ public final class UpWatch {
 
     /** The state that this supervisor wrote last. The file may still be an earlier supervisor's. */
     private Optional<Instance> instance() {
-        return start.state().instance(start.name().text()).filter(found -> found.supervisor()
-                .filter(process -> process.pid() == supervisor.pid())
-                .isPresent());
+        return start.state()
+                .instance(start.name().text())
+                .filter(found -> found.supervisor()
+                        .filter(process -> process.pid() == supervisor.pid())
+                        .isPresent());
     }
 
     private static boolean isUp(List<PodStatus> pods) {

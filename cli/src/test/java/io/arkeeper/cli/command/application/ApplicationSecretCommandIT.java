@@ -92,9 +92,10 @@ final class ApplicationSecretCommandIT {
 
     private Map<String, String> entries(String secret) {
         Map<String, String> entries = new TreeMap<>();
-        cluster.get(SECRETS + secret).ifPresent(found -> found.textsByKey("data")
-                .forEach((key, value) ->
-                        entries.put(key, new String(Base64.getDecoder().decode(value), UTF_8))));
+        cluster.get(SECRETS + secret)
+                .ifPresent(found -> found.textsByKey("data")
+                        .forEach((key, value) ->
+                                entries.put(key, new String(Base64.getDecoder().decode(value), UTF_8))));
         return entries;
     }
 

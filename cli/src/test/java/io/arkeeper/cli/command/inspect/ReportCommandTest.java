@@ -338,8 +338,10 @@ final class ReportCommandTest {
     void overwritesNothing_alsoNotAFileThatAppearsMeanwhile() throws IOException {
         FakeCluster cluster = FakeCluster.withEnsemble();
         Path mine = Files.writeString(state.resolve("mine"), "mine");
-        cluster.meanwhile("/events", 1, () -> assertThat(mine.toFile().renameTo(file().toFile()))
-                .isTrue());
+        cluster.meanwhile(
+                "/events",
+                1,
+                () -> assertThat(mine.toFile().renameTo(file().toFile())).isTrue());
 
         for (Run refused : new Run[] {run(cluster), run(cluster)}) {
             assertThat(refused.exitCode()).isEqualTo(ExitCode.BAD_INPUT);

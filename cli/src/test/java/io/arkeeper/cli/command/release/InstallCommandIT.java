@@ -40,8 +40,10 @@ final class InstallCommandIT {
     }
 
     private static HelmSecret release(int revision, String status, String values) {
-        String manifest = RENDERED.computeIfAbsent(values, given -> new ChartRenderer(CHART, Optional.empty())
-                .render("myzk", "prod", new ChartValues(List.of(given))));
+        String manifest = RENDERED.computeIfAbsent(
+                values,
+                given -> new ChartRenderer(CHART, Optional.empty())
+                        .render("myzk", "prod", new ChartValues(List.of(given))));
         return new HelmSecret(revision, status, LONG_AGO, Map.of(), manifest);
     }
 

@@ -160,7 +160,9 @@ final class ScaleCommandIT {
             cluster.looking(leader);
         }
         cluster.meanwhile(
-                "/pods?labelSelector", elects ? 2 : 1, () -> cluster.reporting(leader, Map.of("version", "0.5.0"))
+                "/pods?labelSelector",
+                elects ? 2 : 1,
+                () -> cluster.reporting(leader, Map.of("version", "0.5.0"))
                         .keeping(pendingToFive(LONG_AGO).in("deployed")));
 
         Run run = scale(cluster, "7", "--dry-run");

@@ -161,9 +161,10 @@ final class UpgradeCommandIT {
                         "/api/v1/namespaces/prod/configmaps/myzk-saved-statefulsets",
                         "data: {revision: '1', statefulsets.json: '{\"items\": [{\"metadata\": {\"name\": \"myzk-zookeeper\"}}]}'}");
 
-        assertThat(List.of(run("status -k").out(), run("doctor").out())).allSatisfy(out -> assertThat(out)
-                .contains("run `arkeeper upgrade myzk -n prod` again")
-                .doesNotContain("install`"));
+        assertThat(List.of(run("status -k").out(), run("doctor").out()))
+                .allSatisfy(out -> assertThat(out)
+                        .contains("run `arkeeper upgrade myzk -n prod` again")
+                        .doesNotContain("install`"));
         assertThat(List.of(run("scale 5").err(), run("uninstall --yes").err()))
                 .allSatisfy(err -> assertThat(err).contains("run 'arkeeper upgrade myzk -n prod' first"));
         assertThat(run("upgrade --dry-run").out()).contains("has deleted StatefulSet myzk-zookeeper");

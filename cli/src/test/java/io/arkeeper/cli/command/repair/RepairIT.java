@@ -56,9 +56,11 @@ final class RepairIT {
             client.ask("create " + WRITES, TIMEOUT);
             client.ask("write-start " + WRITES, TIMEOUT);
             client.ask("create /more", TIMEOUT);
-            Awaitility.await().atMost(TIMEOUT).until(() -> client.ask("check " + WRITES + " 20", TIMEOUT)
-                    .texts("missing")
-                    .isEmpty());
+            Awaitility.await()
+                    .atMost(TIMEOUT)
+                    .until(() -> client.ask("check " + WRITES + " 20", TIMEOUT)
+                            .texts("missing")
+                            .isEmpty());
             acknowledged =
                     client.ask("write-stop", TIMEOUT).number("acknowledged").orElseThrow();
         }
@@ -126,8 +128,10 @@ final class RepairIT {
     }
 
     private void awaitReason(String words) {
-        Awaitility.await(words).atMost(TIMEOUT).until(() -> LocalMembers.ask(instance()).values().stream()
-                .anyMatch(member -> member.reason().contains(words)));
+        Awaitility.await(words)
+                .atMost(TIMEOUT)
+                .until(() -> LocalMembers.ask(instance()).values().stream()
+                        .anyMatch(member -> member.reason().contains(words)));
     }
 
     @Test
@@ -166,10 +170,12 @@ final class RepairIT {
     void ofTwoRemainingDisksTheBetterOneIsUsedAndTheOtherMovedAside() throws IOException {
         run("down", "fix");
         assertThat(up("--set", "servers=5", "--timeout", "120").exitCode()).isEqualTo(ExitCode.OK);
-        Awaitility.await().atMost(TIMEOUT).until(() -> JSON.std
-                .mapFrom(run("status", "fix", "-o", "json").out())
-                .get("voters")
-                .equals(5));
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .until(() -> JSON.std
+                        .mapFrom(run("status", "fix", "-o", "json").out())
+                        .get("voters")
+                        .equals(5));
         run("down", "fix");
         for (int lost : new int[] {0, 1, 3}) {
             empty(volume(lost));

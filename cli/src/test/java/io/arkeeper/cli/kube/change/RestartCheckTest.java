@@ -30,9 +30,10 @@ final class RestartCheckTest {
     void noMemberThatTheQuorumNeedsIsRestarted() {
         EnsembleSnapshot lowestAway = Snapshots.of(3).silent(0).take();
 
-        assertThat(RestartCheck.obstacle(lowestAway, downwards(3))).hasValueSatisfying(obstacle -> assertThat(obstacle)
-                .startsWith("myzk-zookeeper-2 would be restarted while myzk-zookeeper-0 is down (")
-                .endsWith("), and the others are no quorum"));
+        assertThat(RestartCheck.obstacle(lowestAway, downwards(3)))
+                .hasValueSatisfying(obstacle -> assertThat(obstacle)
+                        .startsWith("myzk-zookeeper-2 would be restarted while myzk-zookeeper-0 is down (")
+                        .endsWith("), and the others are no quorum"));
         assertThat(RestartCheck.obstacle(lowestAway, List.of())).isEmpty();
     }
 

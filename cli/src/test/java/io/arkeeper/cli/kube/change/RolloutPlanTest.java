@@ -169,9 +169,10 @@ final class RolloutPlanTest {
         assertThat(restarts(Snapshots.of(3).member(2, archiving), "{}"))
                 .isEqualTo(new VoterRestarts(
                         List.of(pod(1), pod(0), pod(2)), Optional.of(RolloutHold.LEADER_LAST), false));
-        assertThat(List.of(old, Views.with(archiving, "version", "0.4.0"))).allSatisfy(leader -> assertThat(
-                        restarts(Snapshots.of(3).member(2, leader), "{}").hold())
-                .isEmpty());
+        assertThat(List.of(old, Views.with(archiving, "version", "0.4.0")))
+                .allSatisfy(leader -> assertThat(restarts(Snapshots.of(3).member(2, leader), "{}")
+                                .hold())
+                        .isEmpty());
     }
 
     @Test

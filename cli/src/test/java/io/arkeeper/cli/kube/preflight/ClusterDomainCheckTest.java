@@ -34,7 +34,8 @@ final class ClusterDomainCheckTest {
                                 .formatted(domain)),
                 cluster);
 
-        assertThat(checks).hasSize(advice == null ? 0 : 1).allSatisfy(check -> assertThat(check.sentence())
-                .endsWith(advice));
+        assertThat(checks)
+                .hasSize(advice == null ? 0 : 1)
+                .allSatisfy(check -> assertThat(check.sentence()).endsWith(advice));
     }
 }

@@ -103,8 +103,10 @@ final class TlsSecretCheckTest {
     void aSecretThatIsGood() {
         put(authority.issue(now.minusSeconds(60), Duration.ofDays(100), NAMES));
 
-        assertThat(check(OBJECTS)).get().isInstanceOf(Ok.class).satisfies(ok -> assertThat(ok.sentence())
-                .startsWith("Secret corp is good for all members until "));
+        assertThat(check(OBJECTS))
+                .get()
+                .isInstanceOf(Ok.class)
+                .satisfies(ok -> assertThat(ok.sentence()).startsWith("Secret corp is good for all members until "));
     }
 
     @Test
@@ -129,8 +131,11 @@ final class TlsSecretCheckTest {
                                 + " myzk-zookeeper.prod.svc.cluster.local; issue one with these DNS names as"
                                 + " well"));
         cluster.put(SECRET, "metadata: {name: corp}\ndata: {}\n");
-        assertThat(check(OBJECTS)).get().isInstanceOf(Fail.class).satisfies(fail -> assertThat(fail.sentence())
-                .startsWith("Secret corp: tls.crt holds no certificate in PEM"));
+        assertThat(check(OBJECTS))
+                .get()
+                .isInstanceOf(Fail.class)
+                .satisfies(fail ->
+                        assertThat(fail.sentence()).startsWith("Secret corp: tls.crt holds no certificate in PEM"));
     }
 
     @Test

@@ -118,8 +118,9 @@ final class DrillLoadTest {
         ground.states.add(voters(3, 1));
 
         assertThatThrownBy(this::load)
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.exitCode())
-                        .isEqualTo(ExitCode.NO_QUORUM));
+                .isInstanceOfSatisfying(
+                        CommandFailure.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.NO_QUORUM));
     }
 
     private boolean load() throws InterruptedException {

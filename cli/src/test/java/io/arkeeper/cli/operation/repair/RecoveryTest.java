@@ -228,8 +228,10 @@ final class RecoveryTest {
                 .extracting(disk -> disk.restorable(), disk -> disk.currentEpoch(), disk -> disk.starts())
                 .containsExactly(0x300000009L, 3L, true);
         assertThat(((Holds) words.get("zk-3")).disk())
-                .extracting(disk -> disk.restorable(), disk -> disk.seen(), disk -> disk.damage()
-                        .orElse(""))
+                .extracting(
+                        disk -> disk.restorable(),
+                        disk -> disk.seen(),
+                        disk -> disk.damage().orElse(""))
                 .containsExactly(-1L, 0x300000001L, "log.1 at byte 16: bad");
     }
 }

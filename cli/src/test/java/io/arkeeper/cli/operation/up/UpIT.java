@@ -119,12 +119,14 @@ final class UpIT {
         Awaitility.await()
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(run("status").out()).contains("3 of 3 voters serve"));
-        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(context("")
-                        .local(new ReleaseName("myzk"))
-                        .state()
-                        .health()
-                        .sentence())
-                .contains("3 of 3 voters serve"));
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(context("")
+                                .local(new ReleaseName("myzk"))
+                                .state()
+                                .health()
+                                .sentence())
+                        .contains("3 of 3 voters serve"));
     }
 
     @Test
@@ -366,8 +368,9 @@ final class UpIT {
         CliContext cli = context("");
         CompletableFuture<Run> up = CompletableFuture.supplyAsync(() -> Run.of(out, cli, "up"));
         // It is told only when all are ready. A member whose role changes is reported after it.
-        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(out.toString())
-                .contains("\nCtrl-C stops it; the data stays.\n"));
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(out.toString()).contains("\nCtrl-C stops it; the data stays.\n"));
         assertThat(instance().pods()).hasSize(3);
         assertThat(up).isNotDone();
 

@@ -223,16 +223,15 @@ public final class Replay {
 
     public String sentence() {
         LoggedDigests digests = tree.digests();
-        String compared =
-                switch (digests.verdict()) {
-                    case Verdict.NotCompared() -> "no digest compared because the log has none";
-                    case Verdict.Agrees() -> digests.matches() + " digests match";
-                    case Verdict.Remark(long first) ->
-                        "%s digests match and %s do not, first at %s. That is no damage: each mismatch ended again, or is a known wrong prediction of the leader"
-                                .formatted(digests.matches(), digests.mismatches(), Zxid.text(first));
-                    case Verdict.Differs _ ->
-                        "%s digests match and %s do not".formatted(digests.matches(), digests.mismatches());
-                };
+        String compared = switch (digests.verdict()) {
+            case Verdict.NotCompared() -> "no digest compared because the log has none";
+            case Verdict.Agrees() -> digests.matches() + " digests match";
+            case Verdict.Remark(long first) ->
+                "%s digests match and %s do not, first at %s. That is no damage: each mismatch ended again, or is a known wrong prediction of the leader"
+                        .formatted(digests.matches(), digests.mismatches(), Zxid.text(first));
+            case Verdict.Differs _ ->
+                "%s digests match and %s do not".formatted(digests.matches(), digests.mismatches());
+        };
         return "%s znodes at %s: %s transactions replayed, %s"
                 .formatted(tree.znodes(), reached, transactions, compared);
     }

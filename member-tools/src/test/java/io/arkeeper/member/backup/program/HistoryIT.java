@@ -237,8 +237,9 @@ final class HistoryIT {
         client.multi(List.of(
                 PathRestoreFixture.creation("/imported", CreateMode.PERSISTENT), Op.setData("/imported", null, -1)));
 
-        assertThat(changes("/imported")).hasSize(2).allMatch(change -> change.undo()
-                .isEmpty());
+        assertThat(changes("/imported"))
+                .hasSize(2)
+                .allMatch(change -> change.undo().isEmpty());
     }
 
     @Test
@@ -288,9 +289,10 @@ final class HistoryIT {
         assertThat(changes.get(1).at().zxid()).isEqualTo(set.getMzxid());
         assertThat(changes.get(1).bytes()).contains(7);
         assertThat(changes.get(1).author().session()).isEqualTo(client.getSessionId());
-        assertThat(changes).allSatisfy(change -> assertThat(change.author().client())
-                .isEqualTo(Optional.of(ANONYMOUS)
-                        .filter(_ -> !change.cause().equals(Optional.of(DeletionCause.CLEANUP)))));
+        assertThat(changes)
+                .allSatisfy(change -> assertThat(change.author().client())
+                        .isEqualTo(Optional.of(ANONYMOUS)
+                                .filter(_ -> !change.cause().equals(Optional.of(DeletionCause.CLEANUP)))));
         assertThat(changes.get(8).undo()).as("of an ephemeral node").isEmpty();
         assertThat(content("/kinds/c/e", changes.get(8).before())).contains("/kinds/c/e");
         assertThat(content("/kinds/c/e", changes.get(8).at().zxid())).isEmpty();
@@ -316,9 +318,10 @@ final class HistoryIT {
                 .map(change -> change.author().client().orElseThrow().user().orElse(""))
                 .containsExactly("", "digest:the user ann", "digest:the user ann", "");
         try (Stream<Path> files = Files.walk(root.resolve("target"))) {
-            assertThat(files.filter(Files::isRegularFile)).allSatisfy(file -> assertThat(
-                            new String(Files.readAllBytes(file), java.nio.charset.StandardCharsets.ISO_8859_1))
-                    .doesNotContain("user ann"));
+            assertThat(files.filter(Files::isRegularFile))
+                    .allSatisfy(file -> assertThat(
+                                    new String(Files.readAllBytes(file), java.nio.charset.StandardCharsets.ISO_8859_1))
+                            .doesNotContain("user ann"));
         }
     }
 

@@ -46,17 +46,16 @@ public final class Archive {
 
     /** Makes no request yet. */
     public static Archive at(BackupTarget target, Optional<S3Settings> s3, Keys keys) {
-        ObjectStore store =
-                switch (target) {
-                    case BackupTarget.Folder(String path) -> new FolderStore(Path.of(path));
-                    case BackupTarget.Bucket bucket ->
-                        new S3Store(
-                                bucket,
-                                s3.orElseThrow(() -> new InvalidSetting(
-                                        "%s needs a server; set backup.s3.endpoint and backup.s3.existingSecret"
-                                                .formatted(bucket))),
-                                S3_TIMEOUT);
-                };
+        ObjectStore store = switch (target) {
+            case BackupTarget.Folder(String path) -> new FolderStore(Path.of(path));
+            case BackupTarget.Bucket bucket ->
+                new S3Store(
+                        bucket,
+                        s3.orElseThrow(() -> new InvalidSetting(
+                                "%s needs a server; set backup.s3.endpoint and backup.s3.existingSecret"
+                                        .formatted(bucket))),
+                        S3_TIMEOUT);
+        };
         return new Archive(store, keys);
     }
 

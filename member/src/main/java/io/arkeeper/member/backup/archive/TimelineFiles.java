@@ -303,9 +303,11 @@ public final class TimelineFiles {
         }
         // A step that stays may be the return from an earlier one.
         boolean stepStays = marks().stream().anyMatch(mark -> mark instanceof Mark.ClockStep && mark.zxid() >= start);
-        delete(marks, file -> Mark.parse(file)
-                .map(mark -> mark.zxid() < start && !(stepStays && mark instanceof Mark.ClockStep))
-                .orElse(start == Long.MAX_VALUE));
+        delete(
+                marks,
+                file -> Mark.parse(file)
+                        .map(mark -> mark.zxid() < start && !(stepStays && mark instanceof Mark.ClockStep))
+                        .orElse(start == Long.MAX_VALUE));
     }
 
     /** Several at a time, and ends at the first failure. */

@@ -35,15 +35,12 @@ final class ConnectionFailure extends IOException {
 
     /** Before a TCP connection exists. */
     static ConnectionFailure toConnect(URI endpoint, IOException e) {
-        String sentence =
-                switch (e) {
-                    case UnknownHostException _ ->
-                        "the name of ENDPOINT does not resolve; check backup.s3.endpoint and DNS";
-                    case ConnectException _ ->
-                        "ENDPOINT cannot be reached, it refuses connections; check the port and the scheme in backup.s3.endpoint, and that the server runs";
-                    default ->
-                        "ENDPOINT cannot be reached; check backup.s3.endpoint, the server and the network policies";
-                };
+        String sentence = switch (e) {
+            case UnknownHostException _ -> "the name of ENDPOINT does not resolve; check backup.s3.endpoint and DNS";
+            case ConnectException _ ->
+                "ENDPOINT cannot be reached, it refuses connections; check the port and the scheme in backup.s3.endpoint, and that the server runs";
+            default -> "ENDPOINT cannot be reached; check backup.s3.endpoint, the server and the network policies";
+        };
         return new ConnectionFailure(Kind.TEMPORARY, endpoint, sentence, e);
     }
 

@@ -108,13 +108,12 @@ public final class FolderStore implements ObjectStore {
     }
 
     private IOException failure(String done, IOException e) {
-        String reason =
-                switch (e) {
-                    case AccessDeniedException _ -> "Permission denied";
-                    case NotDirectoryException _, FileAlreadyExistsException _ -> "Not a directory";
-                    case FileSystemException system when system.getReason() != null -> system.getReason();
-                    default -> String.valueOf(e.getMessage());
-                };
+        String reason = switch (e) {
+            case AccessDeniedException _ -> "Permission denied";
+            case NotDirectoryException _, FileAlreadyExistsException _ -> "Not a directory";
+            case FileSystemException system when system.getReason() != null -> system.getReason();
+            default -> String.valueOf(e.getMessage());
+        };
         String advice = reason.contains("No space") || reason.contains("quota")
                 ? "enlarge its volume, or lower backup.retentionDays"
                 : "check that its volume is mounted, and that the members' user may read and write there";

@@ -34,14 +34,11 @@ public final class Reconfigurer {
     public EnsembleConfig perform(Change change) throws RefusedRequest, InterruptedException {
         try (ZooKeeperAdmin admin = port.open()) {
             Stat stat = new Stat();
-            byte[] config =
-                    switch (change) {
-                        case MembershipStep.Add add ->
-                            admin.reconfigure(add.seat().line(), null, null, add.version(), stat);
-                        case MembershipStep.Remove remove ->
-                            admin.reconfigure(
-                                    null, Integer.toString(remove.id().value()), null, remove.version(), stat);
-                    };
+            byte[] config = switch (change) {
+                case MembershipStep.Add add -> admin.reconfigure(add.seat().line(), null, null, add.version(), stat);
+                case MembershipStep.Remove remove ->
+                    admin.reconfigure(null, Integer.toString(remove.id().value()), null, remove.version(), stat);
+            };
             return EnsembleConfig.parse(stat.getMzxid(), new String(config, UTF_8));
         } catch (KeeperException e) {
             throw new RefusedRequest(explain(e), e);

@@ -79,8 +79,9 @@ public final class HeldConnections {
         leases.begin(
                 connection,
                 server,
-                current.serving().map(Serving::term).filter(term -> term.server()
-                        .equals(server)),
+                current.serving()
+                        .map(Serving::term)
+                        .filter(term -> term.server().equals(server)),
                 answer);
     }
 

@@ -95,10 +95,13 @@ public final class MemberDatabase extends ZKDatabase {
 
     /** Call it before a client is served, so that the paths of removed applications are protected from its first request on. */
     public void readApplications() {
-        parts.options().context().confinement().applications().readStored(() -> Optional.ofNullable(
-                        getNode(Applications.ZNODE))
-                .map(DataNode::getData)
-                .orElse(new byte[0]));
+        parts.options()
+                .context()
+                .confinement()
+                .applications()
+                .readStored(() -> Optional.ofNullable(getNode(Applications.ZNODE))
+                        .map(DataNode::getData)
+                        .orElse(new byte[0]));
     }
 
     /** Called for each database that is loaded or sent, and by the constructor of ZooKeeper's class. */

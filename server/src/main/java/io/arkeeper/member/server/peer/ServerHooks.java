@@ -47,9 +47,12 @@ public final class ServerHooks {
         HeapUse heap = parts.options().context().heap();
         OverloadLog overloads = parts.options().context().overloads();
         this.flood = new FloodControl(heap.requestsOfNewServer(parts.options().volume()::maxUnappliedBytes), overloads);
-        this.stats = RequestStats.of(server, parts.options().inbox(), flood, confinement(), request -> database()
-                .watchLimit()
-                .served(request));
+        this.stats = RequestStats.of(
+                server,
+                parts.options().inbox(),
+                flood,
+                confinement(),
+                request -> database().watchLimit().served(request));
         this.confined = new ConfinedRequests(
                 confinement(), path -> server.getZKDatabase().getNode(path) != null);
         this.data = cache(ZooKeeperServer.GET_DATA_RESPONSE_CACHE_SIZE, heap, "getData");

@@ -64,13 +64,12 @@ public final class ConfinedRequests {
         }
         try {
             for (Target target : targets(request)) {
-                Code code =
-                        switch (confinement.decide(request.authInfo, target.path, target.use, exists)) {
-                            case PASS -> Code.OK;
-                            case NO_AUTH -> Code.NOAUTH;
-                            case NODE_EXISTS -> Code.NODEEXISTS;
-                            case NOT_EMPTY -> Code.NOTEMPTY;
-                        };
+                Code code = switch (confinement.decide(request.authInfo, target.path, target.use, exists)) {
+                    case PASS -> Code.OK;
+                    case NO_AUTH -> Code.NOAUTH;
+                    case NODE_EXISTS -> Code.NODEEXISTS;
+                    case NOT_EMPTY -> Code.NOTEMPTY;
+                };
                 if (code != Code.OK) {
                     if (isChange) {
                         audit(request, target);
@@ -89,15 +88,14 @@ public final class ConfinedRequests {
         if (!ZKAuditProvider.isAuditEnabled() || request.cnxn == null) {
             return;
         }
-        String operation =
-                switch (request.type) {
-                    case OpCode.multi -> AuditConstants.OP_MULTI_OP;
-                    case OpCode.reconfig -> AuditConstants.OP_RECONFIG;
-                    case OpCode.delete, OpCode.deleteContainer -> AuditConstants.OP_DELETE;
-                    case OpCode.setData -> AuditConstants.OP_SETDATA;
-                    case OpCode.setACL -> AuditConstants.OP_SETACL;
-                    default -> AuditConstants.OP_CREATE;
-                };
+        String operation = switch (request.type) {
+            case OpCode.multi -> AuditConstants.OP_MULTI_OP;
+            case OpCode.reconfig -> AuditConstants.OP_RECONFIG;
+            case OpCode.delete, OpCode.deleteContainer -> AuditConstants.OP_DELETE;
+            case OpCode.setData -> AuditConstants.OP_SETDATA;
+            case OpCode.setACL -> AuditConstants.OP_SETACL;
+            default -> AuditConstants.OP_CREATE;
+        };
         ZKAuditProvider.log(
                 request.getUsersForAudit(),
                 operation,

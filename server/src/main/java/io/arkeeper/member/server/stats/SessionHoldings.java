@@ -37,9 +37,10 @@ public final class SessionHoldings {
                 .map(ServerCnxnFactory::getConnections)
                 .forEach(ofPort -> ofPort.forEach(connections::add));
         List<IWatchManager> managers = ZooKeeperFields.watchManagers(tree);
-        Optional<List<Holder>> watchers = watches(managers.getFirst()).flatMap(data -> watches(managers.getLast())
-                .map(children ->
-                        holders(connections, confinement, each -> data.applyAsInt(each) + children.applyAsInt(each))));
+        Optional<List<Holder>> watchers = watches(managers.getFirst())
+                .flatMap(data -> watches(managers.getLast())
+                        .map(children -> holders(
+                                connections, confinement, each -> data.applyAsInt(each) + children.applyAsInt(each))));
         return new Holdings(
                 connections.size(),
                 tree.getNodeCount(),

@@ -127,12 +127,11 @@ public final class Holds<C> {
             if (!sessions.contains(connection.session())) {
                 return Optional.of(HoldOutcome.NOT_CONFIRMED);
             }
-            boolean continues =
-                    switch (connection.unanswered()) {
-                        case NONE -> true;
-                        case READS, CHANGES -> connection.isOutcomeKnown();
-                        case LOST -> false;
-                    };
+            boolean continues = switch (connection.unanswered()) {
+                case NONE -> true;
+                case READS, CHANGES -> connection.isOutcomeKnown();
+                case LOST -> false;
+            };
             return Optional.of(continues ? HoldOutcome.RESUMED : HoldOutcome.UNANSWERED_REQUEST);
         });
     }

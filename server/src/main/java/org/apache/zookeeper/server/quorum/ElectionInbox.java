@@ -42,8 +42,9 @@ final class ElectionInbox extends LinkedBlockingQueue<Notification> {
                 voter ->
                         voter == peer.getCurrentVote().getId() && !election.manager.senderWorkerMap.containsKey(voter));
         ElectionInbox inbox = new ElectionInbox(
-                Duration.ofMillis(FastLeaderElection.finalizeWait), ballots, () -> peer.getCurrentAndNextConfigVoters()
-                        .contains(peer.getMyId()));
+                Duration.ofMillis(FastLeaderElection.finalizeWait),
+                ballots,
+                () -> peer.getCurrentAndNextConfigVoters().contains(peer.getMyId()));
         LinkedBlockingQueue<Notification> before = election.recvqueue;
         election.recvqueue = inbox;
         before.drainTo(inbox);

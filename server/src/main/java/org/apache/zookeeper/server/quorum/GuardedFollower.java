@@ -37,8 +37,12 @@ final class GuardedFollower extends RetryingFollower {
     private final LeaderConnection connection;
 
     GuardedFollower(GuardedPeer peer, FileTxnSnapLog files) throws IOException {
-        super(peer, new Server(files, peer), TIMEOUT, () -> QuorumAccess.connectedServers(peer)
-                .contains(peer.getCurrentVote().getId()));
+        super(
+                peer,
+                new Server(files, peer),
+                TIMEOUT,
+                () -> QuorumAccess.connectedServers(peer)
+                        .contains(peer.getCurrentVote().getId()));
         connection = new LeaderConnection(peer, peer.parts, peer.snapshotFromMemory());
     }
 

@@ -98,12 +98,11 @@ public final class RandomRequests {
     }
 
     private Op operation() {
-        int kinds =
-                switch (mix) {
-                    case USUAL -> 10;
-                    case ODD -> 13;
-                    case SUPERUSER -> 16;
-                };
+        int kinds = switch (mix) {
+            case USUAL -> 10;
+            case ODD -> 13;
+            case SUPERUSER -> 16;
+        };
         return switch (random.nextInt(kinds)) {
             case 0, 1, 2, 3 -> {
                 CreateMode mode = pick(MODES);

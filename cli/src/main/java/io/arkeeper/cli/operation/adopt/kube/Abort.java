@@ -221,8 +221,9 @@ record Abort(Move move) {
             }
             arguments.put(member, new VolumePod.Task(List.of(plan.names(member)), List.of()));
         }
-        pods.run("give-back", arguments).forEach((member, report) -> move.listener()
-                .step(String.join(", ", plan.names(member)) + ": " + VolumePlan.sentence(report)));
+        pods.run("give-back", arguments)
+                .forEach((member, report) -> move.listener()
+                        .step(String.join(", ", plan.names(member)) + ": " + VolumePlan.sentence(report)));
         facts.textsByKey("reclaimPolicies").forEach(rebinding::reclaim);
         move.journal().note("givenBack", true); // from here on the old servers may use the volumes
         move.journal().enter(Step.ABORTING);

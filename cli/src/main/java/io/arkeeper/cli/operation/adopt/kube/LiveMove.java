@@ -261,9 +261,12 @@ record LiveMove(Move move, Duration dnsTtl) {
         }
         requireFollowing(adoption, order);
         for (String pod : move.members().set().orElseThrow().podNames()) {
-            move.namespace().await(ApiResource.PODS, pod, "ready", now -> now.map(PodView::of)
-                    .filter(PodView::ready)
-                    .isPresent());
+            move.namespace()
+                    .await(
+                            ApiResource.PODS,
+                            pod,
+                            "ready",
+                            now -> now.map(PodView::of).filter(PodView::ready).isPresent());
         }
         compare(adoption, running);
         redirect();

@@ -86,8 +86,10 @@ record OldClaims(SortedMap<Integer, List<Tree>> byServer) {
     /** Of a StatefulSet that exists, or of one whose longer name the labels show. */
     private static boolean isOfAnother(String template, String name, Map<String, String> labels, List<Tree> others) {
         String stem = template + "-" + name;
-        return others.stream().map(StatefulSetView::new).anyMatch(other -> other.claimTemplateNames().stream()
-                        .anyMatch(own -> stem.equals(own + "-" + other.name())))
+        return others.stream()
+                        .map(StatefulSetView::new)
+                        .anyMatch(other -> other.claimTemplateNames().stream()
+                                .anyMatch(own -> stem.equals(own + "-" + other.name())))
                 || (!USUAL_TEMPLATES.contains(template)
                         && labels.entrySet().stream()
                                 .anyMatch(label -> RELEASE_LABELS.contains(label.getKey())

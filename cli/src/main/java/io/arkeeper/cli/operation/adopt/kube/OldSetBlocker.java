@@ -116,8 +116,12 @@ record OldSetBlocker(Namespace namespace, String set, ReleaseName release) {
     /** Until the controller has seen a change, it replaces a deleted pod by the earlier template. */
     private StatefulSetView change(Map<String, ?> patch) throws InterruptedException {
         StatefulSetView changed = new StatefulSetView(namespace.patch(ApiResource.STATEFUL_SETS, set, patch));
-        namespace.await(ApiResource.STATEFUL_SETS, set, "updated by its controller", now -> now.stream()
-                .allMatch(seen -> new StatefulSetView(seen).observedGeneration() >= changed.generation()));
+        namespace.await(
+                ApiResource.STATEFUL_SETS,
+                set,
+                "updated by its controller",
+                now -> now.stream()
+                        .allMatch(seen -> new StatefulSetView(seen).observedGeneration() >= changed.generation()));
         return changed;
     }
 

@@ -52,9 +52,11 @@ record Rebinding(Namespace namespace) {
                         .isPresent()) {
             namespace.remove(ApiResource.CLAIMS, from);
         }
-        namespace.await(ApiResource.CLAIMS, name, "deleted", claim -> claim.map(ClaimView::of)
-                .filter(ClaimView::deleting)
-                .isEmpty());
+        namespace.await(
+                ApiResource.CLAIMS,
+                name,
+                "deleted",
+                claim -> claim.map(ClaimView::of).filter(ClaimView::deleting).isEmpty());
         Optional<Tree> existing = namespace.get(ApiResource.CLAIMS, name);
         if (existing.isEmpty()) {
             Map<String, Object> reference = Trees.removing(List.of("uid", "resourceVersion"));

@@ -185,8 +185,10 @@ record RunningServers(List<Server> all, List<String> unread, int hidden) {
     /** The order for the switch, with the pods' IP addresses: their names then lead to the members themselves. */
     FollowOrder withAddresses(FollowOrder order) {
         Map<String, String> addresses = new TreeMap<>();
-        order.servers().all().forEach(listed -> withId(listed.id())
-                .ifPresent(server -> addresses.put(listed.host(), server.address())));
+        order.servers()
+                .all()
+                .forEach(listed ->
+                        withId(listed.id()).ifPresent(server -> addresses.put(listed.host(), server.address())));
         List<String> down = order.servers().all().stream()
                 .map(OldServer::host)
                 .filter(host -> !addresses.containsKey(host))

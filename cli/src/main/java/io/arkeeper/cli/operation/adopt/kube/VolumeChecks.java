@@ -39,11 +39,13 @@ record VolumeChecks(String old, OldClaims claims, List<Tree> pods, List<ServerDa
                         ("%s keeps data in %s, which is on none of its claims and would be missing; move in without"
                                         + " --volumes, or copy its files as in \"Plain servers\" in docs/migrate.md")
                                 .formatted(server.pod(), folder.path()))));
-        pods.stream().filter(pod -> !isOfOldSet(pod) && !VolumePod.isOne(pod)).forEach(pod -> claimsOf(pod, claims)
-                .limit(1)
-                .forEach(claim -> problems.add(
-                        "the pod %s uses %s, and is not of the StatefulSet %s; stop what manages it, and delete it"
-                                .formatted(Metadata.nameOf(pod), claim, old))));
+        pods.stream()
+                .filter(pod -> !isOfOldSet(pod) && !VolumePod.isOne(pod))
+                .forEach(pod -> claimsOf(pod, claims)
+                        .limit(1)
+                        .forEach(claim -> problems.add(
+                                "the pod %s uses %s, and is not of the StatefulSet %s; stop what manages it, and delete it"
+                                        .formatted(Metadata.nameOf(pod), claim, old))));
         return problems;
     }
 

@@ -66,8 +66,11 @@ record VolumePod(Namespace namespace, ReleaseName release, StatefulSetView newSe
                 (server, task) -> namespace.createIfMissing(ApiResource.PODS, manifest(name(server), action, task)));
         SortedMap<Integer, Tree> reports = new TreeMap<>();
         for (int server : tasks.keySet()) {
-            namespace.await(ApiResource.PODS, name(server), "finished", pod -> pod.flatMap(VolumePod::end)
-                    .isPresent());
+            namespace.await(
+                    ApiResource.PODS,
+                    name(server),
+                    "finished",
+                    pod -> pod.flatMap(VolumePod::end).isPresent());
             reports.put(server, report(name(server)));
         }
         removeAll();
@@ -77,8 +80,8 @@ record VolumePod(Namespace namespace, ReleaseName release, StatefulSetView newSe
     /** Shows that the image can be pulled and the pod is admitted, while the old servers still serve. */
     void tryOut() throws InterruptedException {
         try {
-            requireComparing(
-                    run("nothing", Map.of(0, new Task(List.of(), List.of()))).get(0));
+            requireComparing(run("nothing", Map.of(0, new Task(List.of(), List.of())))
+                    .get(0));
         } finally {
             removeAll();
         }
@@ -106,8 +109,10 @@ record VolumePod(Namespace namespace, ReleaseName release, StatefulSetView newSe
     /** A claim cannot be deleted while a pod names it. */
     void removeAll() throws InterruptedException {
         List<String> pods = namespace
-                .list(ApiResource.PODS, Fields.of("metadata.name", "metadata.labels"), pod -> release.text()
-                        .equals(Metadata.labelsOf(pod).get(LABEL)))
+                .list(
+                        ApiResource.PODS,
+                        Fields.of("metadata.name", "metadata.labels"),
+                        pod -> release.text().equals(Metadata.labelsOf(pod).get(LABEL)))
                 .stream()
                 .map(Metadata::nameOf)
                 .toList();
@@ -133,8 +138,9 @@ record VolumePod(Namespace namespace, ReleaseName release, StatefulSetView newSe
 
     /** Of the container and not of the pod, because a mesh's sidecar keeps running. */
     private static Optional<Tree> end(Tree pod) {
-        return PodStatusView.of(pod).member().flatMap(status -> status.tree("state")
-                .child("terminated"));
+        return PodStatusView.of(pod)
+                .member()
+                .flatMap(status -> status.tree("state").child("terminated"));
     }
 
     private Map<String, Object> manifest(String name, String action, Task task) {

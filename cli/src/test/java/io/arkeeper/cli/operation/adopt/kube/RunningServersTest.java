@@ -83,9 +83,11 @@ final class RunningServersTest {
                 "/proc/self/environ", "JAVA_TOOL_OPTIONS=-Djute.maxbuffer=4000000\0",
                 "/zoo.cfg", "dataDir=/data");
 
-        assertThat(ServerProcess.read("1", path -> Optional.ofNullable(files.get(path))
-                                .orElseThrow(() -> new IOException("Permission denied"))
-                                .getBytes(UTF_8))
+        assertThat(ServerProcess.read(
+                                "1",
+                                path -> Optional.ofNullable(files.get(path))
+                                        .orElseThrow(() -> new IOException("Permission denied"))
+                                        .getBytes(UTF_8))
                         .settings())
                 .containsEntry("jute.maxbuffer", "4000000");
     }

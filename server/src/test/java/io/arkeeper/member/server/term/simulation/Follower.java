@@ -84,8 +84,10 @@ final class Follower implements Term {
     void serve() {
         rules.onServing(host.nanos());
         member.serve();
-        host.every(Ensemble.TIMING.period().toNanos(), this::isOpen, () -> rules.look(host.nanos(), member.logWrite())
-                .ifPresent(_ -> leave()));
+        host.every(
+                Ensemble.TIMING.period().toNanos(),
+                this::isOpen,
+                () -> rules.look(host.nanos(), member.logWrite()).ifPresent(_ -> leave()));
     }
 
     void log(Txn txn) {

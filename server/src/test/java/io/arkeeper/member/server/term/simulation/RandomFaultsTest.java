@@ -44,8 +44,9 @@ final class RandomFaultsTest {
         }
         time.runFor(30 * Timeline.SECOND);
 
-        assertThat(ensemble.members).as("all serve again").allMatch(member -> member.serving()
-                .isPresent());
+        assertThat(ensemble.members)
+                .as("all serve again")
+                .allMatch(member -> member.serving().isPresent());
         return ensemble;
     }
 

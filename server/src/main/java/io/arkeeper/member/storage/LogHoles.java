@@ -87,7 +87,7 @@ final class LogHoles {
             replaced(operation, txn.duplicate(), zxid, last).ifPresent(found::add);
             txn.position(txn.position() + length);
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static Optional<ByteBuffer> replaced(int type, ByteBuffer txn, long zxid, DataTree last) {

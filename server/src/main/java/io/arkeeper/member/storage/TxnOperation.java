@@ -57,9 +57,9 @@ public record TxnOperation(int type, Record txn) {
                 operations.add(new TxnOperation(
                         part.getType(), RequestRecord.fromBytes(part.getData()).readRecord(empty)));
             }
-            return operations;
+            return List.copyOf(operations);
         } catch (IOException e) {
-            return operations;
+            return List.copyOf(operations);
         }
     }
 }

@@ -187,7 +187,7 @@ public record UpgradePlan(
                                     change.after().orElse("nothing")))
                     .forEach(refusals::add);
         }
-        return refusals;
+        return List.copyOf(refusals);
     }
 
     private static String appLabel(StatefulSetView set) {

@@ -189,7 +189,7 @@ record PathRequests(WantedTree backup, int limit, boolean isGuarded) {
         if (change.number() > 0) {
             operations.addAll(advance(path, change.number()));
         }
-        return operations;
+        return List.copyOf(operations);
     }
 
     /** With options, the answer has the stat, which a later request needs for its condition. */

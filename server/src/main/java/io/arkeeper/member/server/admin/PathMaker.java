@@ -53,7 +53,7 @@ public final class PathMaker {
                     }
                 }
             }
-            return created;
+            return List.copyOf(created);
         } catch (IOException e) {
             throw new RefusedRequest("%s cannot be reached: %s".formatted(port, e.getMessage()), e);
         }
@@ -84,7 +84,7 @@ public final class PathMaker {
                     created.add("created " + path);
                 }
             }
-            return created;
+            return List.copyOf(created);
         } catch (KeeperException | IOException e) {
             throw new RefusedRequest("%s cannot be created: %s".formatted(paths, e.getMessage()), e);
         }

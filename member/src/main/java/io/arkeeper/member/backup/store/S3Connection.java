@@ -23,7 +23,6 @@ import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
-import org.apache.hc.core5.http.io.entity.EntityTemplate;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.MessageSupport;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
@@ -40,6 +39,7 @@ final class S3Connection implements AutoCloseable {
     private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(Http1Config.DEFAULT);
     private final byte[] step = new byte[STEP_BYTES];
     private final BatchingSocket streams;
+    private final OutputStream bodies;
     private long usedAt = System.nanoTime();
 
     /**
@@ -56,9 +56,12 @@ final class S3Connection implements AutoCloseable {
             streams = new BatchingSocket(plain);
             connected = true;
             if (tls.isPresent()) {
-                http.bind(secured(uri.getHost(), port, tls.get()), plain);
+                SSLSocket secured = secured(uri.getHost(), port, tls.get());
+                http.bind(secured, plain);
+                bodies = secured.getOutputStream();
             } else {
                 http.bind(streams);
+                bodies = streams.getOutputStream();
             }
         } catch (IOException e) {
             close();
@@ -90,7 +93,7 @@ final class S3Connection implements AutoCloseable {
         });
         try {
             channel.socket().setSoTimeout(Math.toIntExact(silence.toMillis()));
-            return exchange(message(request));
+            return exchange(message(request), request.body());
         } catch (IOException | HttpException e) {
             close();
             throw late.getNow(false) || e instanceof SocketTimeoutException
@@ -102,8 +105,9 @@ final class S3Connection implements AutoCloseable {
         }
     }
 
-    private S3Response exchange(ClassicHttpRequest request) throws IOException, HttpException {
-        boolean whole = send(request);
+    private S3Response exchange(ClassicHttpRequest request, Optional<ByteBuffer> content)
+            throws IOException, HttpException {
+        boolean whole = send(request, content);
         ClassicHttpResponse response = finalResponse();
         if (!whole && response.getCode() < HttpStatus.SC_REDIRECTION) {
             throw new IOException("the server accepted a part of the request");
@@ -120,11 +124,15 @@ final class S3Connection implements AutoCloseable {
     }
 
     /** Whether all was sent. A server that refuses a large request closes the connection, but its reason can be read. */
-    private boolean send(ClassicHttpRequest request) throws HttpException {
+    private boolean send(ClassicHttpRequest request, Optional<ByteBuffer> body) throws HttpException {
         try {
             http.sendRequestHeader(request);
-            http.sendRequestEntity(request);
-            http.flush();
+            streams.inBatches(() -> {
+                http.flush();
+                if (body.isPresent()) {
+                    write(body.get().slice()); // sendRequestEntity would close the connection if that fails
+                }
+            });
             return true;
         } catch (IOException e) {
             return false;
@@ -143,20 +151,15 @@ final class S3Connection implements AutoCloseable {
         ClassicHttpRequest message = new BasicClassicHttpRequest(request.method(), request.uri());
         request.headers().forEach(message::addHeader);
         message.addHeader(HttpHeaders.USER_AGENT, "arkeeper");
-        request.body().ifPresent(body -> {
-            message.addHeader(HttpHeaders.CONTENT_LENGTH, body.remaining());
-            message.setEntity(new EntityTemplate(
-                    body.remaining(), null, null, out -> streams.inBatches(() -> write(body.slice(), out))));
-        });
+        request.body().ifPresent(body -> message.addHeader(HttpHeaders.CONTENT_LENGTH, body.remaining()));
         return message;
     }
 
-    /** {@code ByteBufferEntity} would send a TLS record for each 4 KiB. */
-    private void write(ByteBuffer body, OutputStream out) throws IOException {
+    private void write(ByteBuffer body) throws IOException {
         while (body.hasRemaining()) {
             int size = Math.min(step.length, body.remaining());
             body.get(step, 0, size);
-            out.write(step, 0, size);
+            bodies.write(step, 0, size);
         }
     }
 

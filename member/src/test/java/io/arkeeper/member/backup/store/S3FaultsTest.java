@@ -34,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -312,6 +313,31 @@ final class S3FaultsTest {
             store.create("a", CONTENT);
         }
         assertThat(store.largestFile()).isEqualTo(Integer.MAX_VALUE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void aRefusalIsRead_althoughTheServerClosesDuringTheUpload(String scheme) throws IOException {
+        TestAuthority authority = useTls("localhost");
+        SSLSocketFactory tls = authority.context(authority.issue("localhost")).getSocketFactory();
+        try (ServerSocket listening = new ServerSocket(0, 50, LOOPBACK.getAddress())) {
+            Thread.ofPlatform().daemon().start(() -> {
+                while (!listening.isClosed()) {
+                    try (Socket plain = listening.accept()) {
+                        plain.setTcpNoDelay(true);
+                        Socket socket = scheme.equals("https") ? tls.createSocket(plain, null, false) : plain;
+                        socket.getInputStream().readNBytes(100);
+                        socket.getOutputStream()
+                                .write("HTTP/1.1 413 Too large\r\nContent-Length: 0\r\n\r\n".getBytes(UTF_8));
+                    } catch (IOException _) {
+                        // The test has ended, or the client has given up.
+                    }
+                }
+            });
+            ObjectStore store = store(scheme + "://localhost:" + listening.getLocalPort());
+
+            assertThatThrownBy(() -> store.create("a", MORE_THAN_SOCKETS_HOLD)).isInstanceOf(FileTooLarge.class);
+        }
     }
 
     @Test

@@ -72,7 +72,7 @@
         <version.codemirror>5.65.21</version.codemirror>
         <version.uplot>1.6.30</version.uplot>
         <version.picocli>4.7.7</version.picocli>
-        <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
+        <version.snakeyaml-engine>3.0.1</version.snakeyaml-engine>
         <version.junit>6.1.3</version.junit>
         <version.assertj>3.27.7</version.assertj>
         <version.awaitility>4.4.1</version.awaitility>
@@ -501,7 +501,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-enforcer-plugin</artifactId>
-                    <version>3.8.0</version>
+                    <version>3.7.0</version>
                 </plugin>
                 <plugin>
                     <groupId>com.diffplug.spotless</groupId>

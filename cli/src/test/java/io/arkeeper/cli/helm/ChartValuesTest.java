@@ -47,6 +47,21 @@ final class ChartValuesTest {
     }
 
     @Test
+    void aBlockAtTheEndOfAFileGainsNoLineEnd_asInHelm() {
+        assertThat(new ChartValues(List.of("a: |\n  x")).json()).isEqualTo("{\"a\":\"x\"}");
+        assertThat(new ChartValues(List.of("a: |\n  x\n")).json()).isEqualTo("{\"a\":\"x\\n\"}");
+    }
+
+    @Test
+    void namesATabThatHelmWouldRefuse() {
+        for (String text : List.of("a: \"x\"\n\t\nb: 2\n", "a:\n\t# c\n  b: x\n", "a:\n-\tx\n")) {
+            assertThatThrownBy(() -> ChartValues.checked("values.yaml", text))
+                    .as(text)
+                    .hasMessageContainingAll("values.yaml is not YAML: line 2", "TAB");
+        }
+    }
+
+    @Test
     void namesACharacterThatOnlyLooksLikeASpaceOrAColon() {
         String space = " has U+00A0 (no-break space); replace it with a normal space";
         String colon = " has U+FF1A (fullwidth colon); replace it with ':' and a space";

@@ -315,9 +315,13 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** How many repairs of their own a pod's processes have logged. */
     public long repairs(String pod) {
+        return repairLines(pod).size();
+    }
+
+    public List<String> repairLines(String pod) {
         return log(pod).lines()
                 .filter(line -> line.contains("repaired itself: "))
-                .count();
+                .toList();
     }
 
     /** What {@code arkeeper member check} reads from a pod's volume. */

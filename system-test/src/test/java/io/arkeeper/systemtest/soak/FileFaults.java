@@ -12,14 +12,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Damages the files of a minority, waits until those members have healed, and notices each repair of another one. */
 final class FileFaults {
@@ -28,10 +25,8 @@ final class FileFaults {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final SoakVolumes volumes;
-    private final Map<String, Long> repairs = new HashMap<>();
+    private final RepairCheck check = new RepairCheck();
     private final Set<Path> damagedFiles = new HashSet<>();
-    private final Set<String> damaged = new TreeSet<>();
-    private Set<String> damagedBefore = Set.of(); // a member logs its repair a moment after its files are sound
 
     FileFaults(SoakVolumes volumes) {
         this.volumes = volumes;
@@ -100,14 +95,14 @@ final class FileFaults {
         FileDamage damage = FileDamage.inflict(kind, file, pick.nextInt(used), pick);
         volumes.flush();
         System.out.printf("%s, %s: %s%n", pod, isRunning ? "running" : "stopped", damage);
-        damaged.add(pod);
+        check.damaged(pod, file);
         damagedFiles.add(file);
         return damage;
     }
 
     /** Call it when all members serve. Damage that is left would add up with the next fault to that of a majority. */
     void awaitHealed(TestEnsemble ensemble) {
-        for (String pod : damaged) {
+        for (String pod : check.damagedInThisStep()) {
             await("the next start of %s needs no damaged file".formatted(pod))
                     .atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(IOException.class)
@@ -121,21 +116,11 @@ final class FileFaults {
 
     /** Call it after each step; one with damage must have been healed. */
     List<String> violations(TestEnsemble ensemble) {
-        List<String> violations = new ArrayList<>();
-        for (String pod : ensemble.running()) {
-            long now = ensemble.repairs(pod);
-            if (now > repairs.getOrDefault(pod, 0L) && !damaged.contains(pod) && !damagedBefore.contains(pod)) {
-                violations.add(pod + " has repaired itself, although it was not damaged");
-            }
-            repairs.put(pod, now);
-        }
-        damagedBefore = Set.copyOf(damaged);
-        damaged.clear();
-        return violations;
+        return check.endStep(ensemble.running().stream().collect(Collectors.toMap(pod -> pod, ensemble::repairLines)));
     }
 
     long repairs() {
-        return repairs.values().stream().mapToLong(Long::longValue).sum();
+        return check.repairs();
     }
 
     /** Such a file stays where no start needs it, until a purge. */

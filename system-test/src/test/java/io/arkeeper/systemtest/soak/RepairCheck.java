@@ -36,7 +36,7 @@ final class RepairCheck {
         List<String> violations = new ArrayList<>();
         repairs.forEach((pod, lines) -> {
             for (String line : lines.stream().skip(seen.getOrDefault(pod, 0)).toList()) {
-                boolean namesDamage = unrepaired.removeIf(file -> line.contains(file + " "));
+                boolean namesDamage = unrepaired.removeIf(file -> line.contains("damaged: " + file + " at byte"));
                 if (!namesDamage && !damaged.contains(pod) && !damagedBefore.contains(pod)) {
                     violations.add(pod + " has repaired itself, although it was not damaged: " + line);
                 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class RepairCheckTest {
 
-    private static final String REPAIR = "repaired itself: /a/snapshot.1 at byte 7";
+    private static final String REPAIR = "a file was damaged: /a/snapshot.1 at byte 7";
 
     private final RepairCheck check = new RepairCheck();
 
@@ -28,10 +28,16 @@ final class RepairCheckTest {
     }
 
     @Test
+    void itExplainsNoRepairAfterItsPurge() {
+        assertThat(check.endStep(Map.of("a", List.of("because /a/snapshot.1 is missing"))))
+                .hasSize(1);
+    }
+
+    @Test
     void itExplainsNoRepairOfAnotherFile() {
         assertThat(check.endStep(Map.of(
-                        "a", List.of("repaired itself: /a/snapshot.10 at byte 7"),
-                        "b", List.of("repaired itself: /b/snapshot.1 at byte 7"))))
+                        "a", List.of("a file was damaged: /a/snapshot.10 at byte 7"),
+                        "b", List.of("a file was damaged: /b/snapshot.1 at byte 7"))))
                 .hasSize(2);
     }
 }

@@ -34,7 +34,7 @@ auth:
   # each client, set tls.clientAuth to none once the first application has its password.
   required: true
   # The control port requires a token that only kubectl exec can read, so kubectl port-forward alone is not the
-  # superuser. It needs the command arkeeper 0.4.0 or newer.
+  # superuser.
   controlToken: true
 
 # Each application gets a login and a path that no other client can use. Adding one restarts no member. This command

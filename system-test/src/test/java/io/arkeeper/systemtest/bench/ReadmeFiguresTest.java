@@ -31,7 +31,7 @@ final class ReadmeFiguresTest {
             new Row(survived("members, 100 faults"), survived("plain ZooKeeper, 100 faults"), true),
             figure(LOADS, "slow disk: mix, 60 sessions", 0, true),
             figure(LOADS, "slow disk: registry", 0, true),
-            figure(LOADS, "slow disk: insert", 0, true),
+            figure(LOADS, "insert", 0, true),
             figure("Throughput", "mix, 600 sessions", 0, true),
             figure(LOADS, "three idle servers after", 3, false));
 

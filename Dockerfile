@@ -27,9 +27,9 @@ STOPSIGNAL SIGTERM
 EXPOSE 2181 2888 3888 8080
 VOLUME ["/data", "/datalog", "/var/lib/zookeeper"]
 HEALTHCHECK --interval=5s --timeout=10s --start-period=2m --retries=3 CMD ["zkServer.sh", "status"]
-LABEL io.arkeeper.version="0.6.0" \
+LABEL io.arkeeper.version="0.7.0" \
     org.apache.zookeeper.version="3.10.0" \
-    org.opencontainers.image.version="3.10.0-0.6.0" \
+    org.opencontainers.image.version="3.10.0-0.7.0" \
     org.opencontainers.image.title="Arkeeper ZooKeeper" \
     org.opencontainers.image.description="Apache ZooKeeper with the Arkeeper member as its first process" \
     org.opencontainers.image.licenses="Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0 AND LGPL-2.1-or-later"

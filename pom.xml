@@ -5,7 +5,7 @@
 
     <groupId>io.arkeeper</groupId>
     <artifactId>arkeeper</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
     <packaging>pom</packaging>
     <name>Arkeeper</name>
     <description>Highly available Apache ZooKeeper on Kubernetes, for places the internet does not reach.</description>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.arkeeper</groupId>
         <artifactId>arkeeper</artifactId>
-        <version>0.6.0</version>
+        <version>0.7.0</version>
     </parent>
     <artifactId>arkeeper-system-test</artifactId>
     <name>Arkeeper system test</name>

@@ -24,7 +24,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: write-and-read
-      image: "arkeeper/zookeeper:3.10.0-0.6.0"
+      image: "arkeeper/zookeeper:3.10.0-0.7.0"
       imagePullPolicy: IfNotPresent
       args:
         - -Xmx64m

@@ -8,9 +8,9 @@ metadata:
     app.kubernetes.io/name: "zookeeper"
     app.kubernetes.io/instance: "myzk"
     app.kubernetes.io/component: server
-    app.kubernetes.io/version: "3.10.0-0.6.0"
+    app.kubernetes.io/version: "3.10.0-0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: zookeeper-0.6.0
+    helm.sh/chart: zookeeper-0.7.0
 spec:
   serviceName: "myzk-zookeeper-headless"
   replicas: 3
@@ -66,7 +66,7 @@ spec:
               app.kubernetes.io/component: server
       containers:
         - name: zookeeper
-          image: "arkeeper/zookeeper:3.10.0-0.6.0"
+          image: "arkeeper/zookeeper:3.10.0-0.7.0"
           imagePullPolicy: IfNotPresent
           args:
             - -Xms2G

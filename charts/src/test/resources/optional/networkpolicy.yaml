@@ -9,9 +9,9 @@ metadata:
     app.kubernetes.io/name: "zookeeper"
     app.kubernetes.io/instance: "myzk"
     app.kubernetes.io/component: server
-    app.kubernetes.io/version: "3.10.0-0.6.0"
+    app.kubernetes.io/version: "3.10.0-0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: zookeeper-0.6.0
+    helm.sh/chart: zookeeper-0.7.0
 spec:
   podSelector:
     matchLabels:

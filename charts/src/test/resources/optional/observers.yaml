@@ -9,9 +9,9 @@ metadata:
     app.kubernetes.io/name: "zookeeper"
     app.kubernetes.io/instance: "myzk"
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "3.10.0-0.6.0"
+    app.kubernetes.io/version: "3.10.0-0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: zookeeper-0.6.0
+    helm.sh/chart: zookeeper-0.7.0
 spec:
   maxUnavailable: 1
   selector:
@@ -30,9 +30,9 @@ metadata:
     app.kubernetes.io/name: "zookeeper"
     app.kubernetes.io/instance: "myzk"
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "3.10.0-0.6.0"
+    app.kubernetes.io/version: "3.10.0-0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: zookeeper-0.6.0
+    helm.sh/chart: zookeeper-0.7.0
 spec:
   serviceName: "myzk-zookeeper-headless"
   replicas: 2
@@ -88,7 +88,7 @@ spec:
               app.kubernetes.io/component: observer
       containers:
         - name: zookeeper
-          image: "arkeeper/zookeeper:3.10.0-0.6.0"
+          image: "arkeeper/zookeeper:3.10.0-0.7.0"
           imagePullPolicy: IfNotPresent
           args:
             - -Xms2G

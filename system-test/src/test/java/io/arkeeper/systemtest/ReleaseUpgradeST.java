@@ -43,8 +43,11 @@ final class ReleaseUpgradeST {
     /** Version 0.4.0. */
     private static final String V0_4_0 = "c8e06c98";
 
-    /** Version 0.5.0, the previous release. */
+    /** Version 0.5.0. */
     private static final String V0_5_0 = "10f4d56e";
+
+    /** Version 0.6.0, the previous release. */
+    private static final String V0_6_0 = "81ff2ae6";
 
     @TempDir
     private Path root;
@@ -128,11 +131,11 @@ final class ReleaseUpgradeST {
 
     @Test
     void aRollingUpgradeAndARollbackLoseNoAcknowledgedWriteAndNoSession() throws Exception {
-        upgradeAndRollBack(V0_5_0, "0.5.0");
+        upgradeAndRollBack(V0_6_0, "0.6.0");
     }
 
     @ParameterizedTest
-    @CsvSource({V0_4_0 + ", 0.4.0", V0_3_0 + ", 0.3.0", V0_2_0 + ", 0.2.0"})
+    @CsvSource({V0_5_0 + ", 0.5.0", V0_4_0 + ", 0.4.0", V0_3_0 + ", 0.3.0", V0_2_0 + ", 0.2.0"})
     @Tag("long")
     void theSameHoldsForOlderReleases(String commit, String version) throws Exception {
         upgradeAndRollBack(commit, version);

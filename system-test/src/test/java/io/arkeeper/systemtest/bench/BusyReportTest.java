@@ -38,7 +38,7 @@ final class BusyReportTest {
                 .contains("| members with TLS | 100 (9, 0.250) | 0.25 | 2.50 |\n");
         assertThat(report.comparisonWithRelease().lines())
                 .containsExactlyInAnyOrder(
-                        "Ratios to version 0.5.0:",
+                        "Ratios to version 0.6.0:",
                         "  TLS, requests a second: 1.25",
                         "  writes, requests a second: 0.57",
                         "  bytes: 1.20");

@@ -11,9 +11,9 @@ import java.time.Duration;
 /** The release that benchmarks run beside this version. */
 final class PreviousRelease {
 
-    static final String VERSION = "0.5.0";
+    static final String VERSION = "0.6.0";
 
-    private static final String COMMIT = "10f4d56e";
+    private static final String COMMIT = "81ff2ae6";
 
     private PreviousRelease() {}
 

@@ -33,6 +33,8 @@ public enum Cause implements Labelled {
     VOTERS_DOWN("voters-down"),
     /** Too few voters hold data, even if all were up: no leader can be elected without a decision of people. */
     DATA_LOST("data-lost"),
+    /** The voters that answer are a quorum, but all are behind the ensemble's record; a silent one may be ahead. */
+    BEHIND_RECORD("behind-record"),
     /** It waits for other members to do their part of a restore. */
     RESTORING("restoring"),
     /** A transaction log or snapshot is damaged. */

@@ -80,6 +80,15 @@ public record ZooCfg(
                 given.truth("auditLog", false));
     }
 
+    /**
+     * Whether a write is on the disk before it is acknowledged.
+     *
+     * @param otherwise the value of {@code forceSync} if this file has none
+     */
+    public boolean syncsLog(String otherwise) {
+        return !others.getOrDefault("forceSync", otherwise).strip().equals("no");
+    }
+
     /** ZooKeeper does not start with a digest algorithm that it cannot use. */
     private static Stream<String> unknownDigests(Map<String, String> keys) {
         return keys.entrySet().stream()

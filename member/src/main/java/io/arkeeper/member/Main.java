@@ -13,6 +13,7 @@ import io.arkeeper.member.http.MemberHttp;
 import io.arkeeper.member.kubernetes.ApiServer;
 import io.arkeeper.member.kubernetes.EventSender;
 import io.arkeeper.member.kubernetes.PodStatusClient;
+import io.arkeeper.member.kubernetes.RecordConfigMap;
 import io.arkeeper.member.kubernetes.ServiceReader;
 import io.arkeeper.member.kubernetes.StatefulSetReader;
 import io.arkeeper.member.log.LogFormat;
@@ -20,6 +21,8 @@ import io.arkeeper.member.log.LogLevel;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.names.AddressResolver;
+import io.arkeeper.member.record.RecordFile;
+import io.arkeeper.member.record.RecordStore;
 import io.arkeeper.member.repair.DatabaseCheck;
 import io.arkeeper.member.server.process.ManagedBeans;
 import io.arkeeper.member.server.process.PodCpus;
@@ -32,6 +35,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.util.ServiceUtils;
@@ -124,6 +128,7 @@ public final class Main {
                 settings,
                 metrics,
                 new StatefulSetReader(api, namespace),
+                records(api, settings),
                 settings.options().events() ? events : change -> LOG.debug("no Event: rbac.events is not set"),
                 new PodStatusClient(api, namespace, InstantSource.system()),
                 new SecureRandom());
@@ -136,6 +141,13 @@ public final class Main {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stopCleanly(member, api.isInCluster()), "stop"));
             runOrStay(member, settings.isAlone());
         }
+    }
+
+    private static Optional<RecordStore> records(ApiServer api, MemberSettings settings) {
+        return Optional.ofNullable(System.getenv(RecordFile.VARIABLE))
+                .<RecordStore>map(file -> new RecordFile(Path.of(file)))
+                .or(() -> Optional.of(new RecordConfigMap(api, settings.identity()))
+                        .filter(_ -> api.isInCluster()));
     }
 
     /** A restart will not fix a damaged database. A process that keeps running can be examined and repaired. A

@@ -11,6 +11,7 @@ import io.arkeeper.core.disk.DiskFinding;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.membership.Scale;
 import io.arkeeper.core.report.ApplicationsReport;
+import io.arkeeper.core.start.StartDecision.ServerConfig;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.auth.MemberAuth;
 import io.arkeeper.member.common.MemberFailure;
@@ -41,6 +42,7 @@ import io.arkeeper.member.metrics.TlsMetrics;
 import io.arkeeper.member.peers.PeerLocator;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.peers.PeerTls;
+import io.arkeeper.member.record.RecordStore;
 import io.arkeeper.member.repair.PodFence;
 import io.arkeeper.member.repair.RestoreExecution;
 import io.arkeeper.member.running.ApplyFailures;
@@ -88,13 +90,15 @@ public final class Member {
     private final MemberContext context;
     private final MemberParts parts;
     private final Consumer<Notice> events;
-    private final Function<MemberDisk, RunningMember> newRunningMember;
+    private final Function<String, Scale> scales;
+    private final PodReadiness pods;
     private volatile Optional<MemberDisk> disk = Optional.empty();
     private volatile Optional<RunningMember> running = Optional.empty();
 
     /**
      * @param metrics takes ZooKeeper's metrics
      * @param scales asks Kubernetes how many pods a StatefulSet wants
+     * @param records the place of the ensemble's record, if there is one
      * @param events is told of each change of the membership and each repair that this member made, and of the end
      *     of its certificate
      * @param pods takes unreachable members out of the Services, with {@code rbac.markUnreachable}
@@ -104,10 +108,13 @@ public final class Member {
             MemberSettings settings,
             Metrics metrics,
             Function<String, Scale> scales,
+            Optional<RecordStore> records,
             Consumer<Notice> events,
             PodReadiness pods,
             RandomGenerator random) {
         this.events = events;
+        this.scales = scales;
+        this.pods = pods;
         MemberIdentity self = settings.identity();
         Optional<MemberTls> tls = MemberTls.open(settings, InstantSource.system());
         PeerQuestions questions = new PeerQuestions(self, settings.topology(), tls.map(Function.<PeerTls>identity()));
@@ -124,10 +131,9 @@ public final class Member {
                 new AdoptionStart(context, random),
                 new ApplyFailures(metrics),
                 new Healing(context, events, InstantSource.system()),
+                records.filter(_ -> settings.zooCfg().syncsLog(System.getProperty("zookeeper.forceSync", "yes"))),
                 () -> disk,
                 () -> running);
-        newRunningMember =
-                own -> new RunningMember(parts, own, scales, change -> events.accept(Notice.of(change)), pods);
         registerMetrics(metrics);
     }
 
@@ -204,17 +210,22 @@ public final class Member {
         if (stop.isGiven() || !OwnName.awaitIfDomainDiffers(context)) {
             return;
         }
-        Optional<EnsembleConfig> config = parts.adoption()
+        Optional<ServerConfig> config = parts.adoption()
                 .configuration(own, found)
-                .or(() -> new InitialConfiguration(context, own).decide(found));
+                .map(ServerConfig::of)
+                .or(() -> new InitialConfiguration(context, own, scales).decide(found));
         if (config.isEmpty() || !OwnName.await(context)) {
             return; // stopped while waiting
         }
-        ServerPreparation.prepare(settings, parts.tls().map(MemberTls::settings), own, config.get());
-        serve(own);
+        ServerPreparation.prepare(
+                settings,
+                parts.tls().map(MemberTls::settings),
+                own,
+                config.get().first());
+        serve(own, config.get().newest());
     }
 
-    private void serve(MemberDisk own) {
+    private void serve(MemberDisk own, EnsembleConfig config) {
         parts.applyFailures().open(own.paths().snapshots());
         parts.fence().open(new FenceFile(own.paths()));
         Optional<OwnRepair> dropped = parts.healing().droppedRepair();
@@ -225,7 +236,7 @@ public final class Member {
                             + dropped.get().reason());
         }
         status.enter(MemberState.STARTING, "loading its database");
-        running = Optional.of(newRunningMember.apply(own));
+        running = Optional.of(new RunningMember(parts, own, config, scales, events, pods));
         running.get().run();
     }
 

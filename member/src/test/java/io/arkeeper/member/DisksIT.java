@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -254,6 +255,7 @@ final class DisksIT {
                     settings,
                     new Metrics(),
                     statefulSet -> new Scale.Unknown("a test"),
+                    Optional.empty(),
                     change -> {},
                     new PodStatusClient(
                             ApiServer.of(Map.of()), settings.identity().namespace(), InstantSource.system()),

@@ -115,7 +115,8 @@ final class MemberJsonTest {
     @Test
     void copies(@TempDir Path volume) throws IOException {
         try (MemberDisk disk = MemberDisk.open(volume, empty())) {
-            Repair repair = new Repair(null, () -> Optional.of(disk), Optional::empty, Optional::empty);
+            Repair repair =
+                    new Repair(null, () -> Optional.of(disk), Optional::empty, Optional::empty, Optional::empty);
             Map<String, Object> sparse = repair.copies();
             Path copy = Files.createDirectory(volume.resolve("set-aside"));
             Files.writeString(copy.resolve("log.1"), "12345");
@@ -183,6 +184,7 @@ final class MemberJsonTest {
                     () -> {
                         throw new IllegalStateException("passes");
                     },
+                    Optional::empty,
                     Optional::empty);
 
             assertThatThrownBy(() -> {

@@ -5,7 +5,6 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
-import io.arkeeper.core.Role;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskContent;
@@ -57,7 +56,7 @@ import java.util.stream.Stream;
  * takes part in an election only when {@link #mayElect} says that all have written the same one. Otherwise a member
  * that had reported an empty volume could restart with {@code servers=1} and form an ensemble of its own.
  *
- * <p>With {@code servers=1} there is no other member to ask: a single server that lost its volume forms a new ensemble.
+ * <p>A single server that lost its volume forms a new ensemble, because no other member is expected to answer.
  *
  * <p>Once an ensemble exists, a member with data restarts without asking the others. Only an answer from another
  * ensemble can delay it, see {@link io.arkeeper.core.identity.SameEnsembleCheck}. So a member that is down delays only
@@ -86,7 +85,7 @@ public final class Forming {
     public static FormingDecision decide(
             MemberIdentity self, DiskFinding own, Topology topology, SortedMap<MemberId, PeerStatement> peers) {
         if (answers(peers).anyMatch(Answered::knowsOfAnEnsemble)) {
-            return joinOrWait(self, own, topology, peers);
+            return joinOrWait(self, own, peers);
         }
         if (own.content() == DiskContent.AWAITING_SYNC) {
             return new Wait(
@@ -117,7 +116,7 @@ public final class Forming {
     }
 
     private static FormingDecision joinOrWait(
-            MemberIdentity self, DiskFinding own, Topology topology, SortedMap<MemberId, PeerStatement> peers) {
+            MemberIdentity self, DiskFinding own, SortedMap<MemberId, PeerStatement> peers) {
         List<Answered> knowing =
                 answers(peers).filter(Answered::knowsOfAnEnsemble).toList();
         Set<EnsembleId> serving = ensembles(knowing, Answered::serving);
@@ -140,11 +139,13 @@ public final class Forming {
                             .formatted(own.ensemble().get(), byEnsemble(self, peers)));
         }
         Optional<EnsembleId> syncedBy = serving.stream().findFirst();
-        return knowing.stream()
+        Stream<EnsembleConfig> ofPeers = knowing.stream()
                 .filter(answer -> !answer.belongsToOtherEnsembleThan(ensemble))
-                .flatMap(answer -> answer.config().stream())
+                .flatMap(answer -> answer.config().stream());
+        // A member that was removed may know better than one that was down meanwhile.
+        return Stream.concat(ofPeers, own.config().filter(_ -> own.content().isDatabase()).stream())
                 .max(Comparator.comparingLong(EnsembleConfig::version))
-                .<FormingDecision>map(config -> new Join(seated(config, self, topology), syncedBy))
+                .<FormingDecision>map(config -> new Join(config, syncedBy))
                 .orElseGet(() -> new Wait(
                         Cause.EMPTY_VOLUME,
                         waitingFor(
@@ -301,11 +302,6 @@ public final class Forming {
         return peer instanceof Answered answer
                 && answer.content() == DiskContent.FORMING
                 && startedBy(answer).equals(Optional.of(newEnsemble));
-    }
-
-    /** The configuration to join with: the ensemble's own, with this member in it, as an observer if it is new. */
-    public static EnsembleConfig seated(EnsembleConfig config, MemberIdentity self, Topology topology) {
-        return config.has(self.id()) ? config : config.with(topology.seat(self.id(), Role.OBSERVER));
     }
 
     private static Stream<Answered> answers(SortedMap<MemberId, PeerStatement> peers) {

@@ -15,9 +15,10 @@ public sealed interface FormingDecision {
     record Form(NewEnsemble newEnsemble) implements FormingDecision {}
 
     /**
-     * Start with {@code config} and let the leader send the data. The member has no vote until then: it is an observer
-     * of the configuration, or a voter whose empty volume does not count.
+     * Let the leader send the data. The member has no vote until then: it is outside the configuration, or a voter
+     * whose empty volume does not count.
      *
+     * @param config the newest one that is known
      * @param ensemble the one that is joined, as reported by the members that serve; empty while none does, because it
      *     is then not known yet which ensemble syncs the volume
      */

@@ -44,6 +44,13 @@ public sealed interface PeerStatement {
                 && answer.belongsToOtherEnsembleThan(own);
     }
 
+    /** Its configuration, if it belongs to {@code ensemble}; empty where either is unknown. */
+    default Optional<EnsembleConfig> configOf(Optional<EnsembleId> ensemble) {
+        return this instanceof Answered answer && ensemble.isPresent() && ensemble.equals(answer.ensemble())
+                ? answer.config()
+                : Optional.empty();
+    }
+
     /** Whether it does not serve, and holds data that do not name their ensemble. */
     default boolean waitsWithDataWithoutIdentity() {
         return this instanceof Answered answer

@@ -33,15 +33,16 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>If no member of another ensemble answers, the member starts. It waits for no answer: to restart, its own volume
  *       is enough.
- *   <li>If its own ensemble serves, or enough of its voters answer to elect a leader, the member starts. So a volume of
- *       another ensemble never delays an ensemble that has its quorum.
+ *   <li>If its own ensemble serves, the member starts.
+ *   <li>If enough of its voters answer to elect a leader, it starts unless another ensemble has a quorum too. So a
+ *       stray volume never delays an ensemble, and two ensembles never begin to serve side by side.
  *   <li>If another ensemble serves and has no entry for this member, its data is outdated: the member moves it aside
- *       and joins as a new one.
- *   <li>Otherwise only an operator can know which ensemble is the right one, and the member waits. Without a quorum it
- *       could not serve anyway.
+ *       and joins as a new one. A voter never does that for a member of its own configuration, which may have formed
+ *       that ensemble only because it had lost its volume.
+ *   <li>Otherwise only an operator can know which ensemble is the right one, and the member waits.
  * </ol>
  *
- * <p>A volume that does not name its ensemble belongs to any that has an entry for this member. Otherwise the third rule
+ * <p>A volume that does not name its ensemble belongs to any that has an entry for this member. Otherwise the fourth rule
  * applies to it too, because the leader would overwrite its data.
  */
 public final class SameEnsembleCheck {
@@ -108,16 +109,50 @@ public final class SameEnsembleCheck {
                 ownConfig.stream(), sameEnsemble.values().stream().flatMap(answer -> answer.config().stream())));
         Set<MemberId> electing = electing();
         if (config.filter(known -> known.isQuorum(electing)).isPresent()) {
-            return new Start("a majority of its ensemble answers");
+            return anotherHasQuorum() ? new Wait(choosing()) : new Start("a majority of its ensemble answers");
         }
         List<Answered> serving =
                 otherEnsembles.values().stream().filter(Answered::serving).toList();
         boolean one = serving.stream().map(Answered::ensemble).distinct().count() == 1;
         Optional<EnsembleConfig> theirs = newest(serving.stream().flatMap(answer -> answer.config().stream()));
-        return one && theirs.filter(known -> !known.has(self.id())).isPresent()
+        return one
+                        && !listsMemberOfAnother(config)
+                        && theirs.filter(known -> !known.has(self.id())).isPresent()
                 ? new SetAside("this volume holds data of ensemble %s, but %s, which has no member %s"
                         .formatted(ensemble, byEnsemble(), self.podName()))
                 : new Wait(waiting(config, electing, !serving.isEmpty()));
+    }
+
+    /**
+     * Whether another ensemble than that of the volume serves, or could elect a leader. An operator may then move this
+     * member's data aside, even if it leads.
+     */
+    public static boolean hasRival(MemberIdentity self, EnsembleId ensemble, SortedMap<MemberId, PeerStatement> peers) {
+        return new SameEnsembleCheck(self, ensemble, Optional.empty(), peers).anotherHasQuorum();
+    }
+
+    private boolean anotherHasQuorum() {
+        return otherEnsembles.values().stream().anyMatch(other -> other.serving() || hasQuorum(other.ensemble()));
+    }
+
+    private boolean hasQuorum(Optional<EnsembleId> other) {
+        SortedMap<MemberId, Answered> members = new TreeMap<>(otherEnsembles);
+        members.values().removeIf(answer -> !answer.ensemble().equals(other) || answer.content() != DiskContent.DATA);
+        return newest(members.values().stream().flatMap(answer -> answer.config().stream()))
+                .filter(config -> config.isQuorum(members.keySet()))
+                .isPresent();
+    }
+
+    private boolean listsMemberOfAnother(Optional<EnsembleConfig> config) {
+        return config.filter(known -> known.isVoter(self.id()))
+                .filter(known -> otherEnsembles.keySet().stream().anyMatch(known::has))
+                .isPresent();
+    }
+
+    private String choosing() {
+        return ("this volume belongs to ensemble %s, but %s. Each has a majority of its voters, and only one may serve."
+                        + " Run 'arkeeper member resync POD' for the members of the wrong one, which moves their data aside")
+                .formatted(ensemble, byEnsemble());
     }
 
     private static Optional<EnsembleConfig> newest(Stream<EnsembleConfig> configs) {

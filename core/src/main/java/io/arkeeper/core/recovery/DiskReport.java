@@ -15,8 +15,14 @@ public sealed interface DiskReport {
      * It holds data.
      *
      * @param serving whether its member serves clients as part of a quorum
+     * @param isBehindRecord whether its member waits because the voters that answer are behind the ensemble's record
      */
-    record Holds(DiskSummary disk, boolean serving) implements DiskReport {}
+    record Holds(DiskSummary disk, boolean serving, boolean isBehindRecord) implements DiskReport {
+
+        public Holds(DiskSummary disk, boolean serving) {
+            this(disk, serving, false);
+        }
+    }
 
     /** What it holds; empty if it holds nothing or that is unknown. */
     default Optional<DiskSummary> data() {

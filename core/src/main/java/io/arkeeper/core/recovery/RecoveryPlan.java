@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>Nothing is done while any member serves as part of a quorum.
  *   <li>Nothing is done while the volumes that may still hold data could be a quorum. A member that does not answer
- *       counts as one of them until the operator says that its volume is lost.
+ *       counts as one of them until the operator says that its volume is lost. Volumes that are all behind the
+ *       ensemble's record are no quorum, and need the operator's consent to the loss.
  *   <li>No volume is used while another one holds anything newer, nor one that has lost some of its own transactions,
  *       unless the operator accepts that. A member that does not answer, or cannot read its volume, may hold anything.
  *   <li>Volumes of different ensembles are never compared: the operator names the right one, and accepts that the data
@@ -206,7 +207,7 @@ public sealed interface RecoveryPlan {
                     .filter(disk -> disk.starts() && unapplied.of(disk.pod()).isEmpty())
                     .map(DiskSummary::id)
                     .toList();
-            if (config.isQuorum(electing)) {
+            if (config.isQuorum(electing) && !isBehindRecord()) {
                 return Optional.of(refuse(
                         Why.NOT_NEEDED,
                         "%d of %d voters hold data, which is a majority: they elect a leader by themselves. Run 'arkeeper status' to see what prevents it"
@@ -227,7 +228,7 @@ public sealed interface RecoveryPlan {
             List<String> notInConfiguration = notInConfiguration(config);
             unknown.addAll(notInConfiguration);
             long voting = possible.stream().filter(config::isVoter).count() + notInConfiguration.size();
-            if (voting <= (config.voters().size() + notInConfiguration.size()) / 2) {
+            if (unknown.isEmpty() || voting <= (config.voters().size() + notInConfiguration.size()) / 2) {
                 return Optional.empty();
             }
             return Optional.of(refuse(
@@ -252,6 +253,11 @@ public sealed interface RecoveryPlan {
                     .filter(pod -> config.seats().values().stream()
                             .noneMatch(seat -> seat.podName().equals(pod)))
                     .toList();
+        }
+
+        private boolean isBehindRecord() {
+            return members.values().stream()
+                    .anyMatch(report -> report instanceof Holds holds && holds.isBehindRecord());
         }
 
         private static String statefulSetOf(String pod) {
@@ -331,6 +337,10 @@ public sealed interface RecoveryPlan {
                 otherwise = "Bring back " + String.join(", ", silent);
             } else {
                 otherwise = hasChoice || from.starts() ? "Choose the other volume with --from" : "Restore a backup";
+            }
+            if (isBehindRecord()) {
+                losses.add("the ensemble's record is ahead of the volumes that vote: the writes in between are lost");
+                otherwise = "Bring back a volume that holds them";
             }
             silent.forEach(pod ->
                     losses.add(pod + " does not answer: transactions that only it holds are lost when it joins again"));

@@ -33,6 +33,7 @@ import java.util.Optional;
  * @param applyFailure why it does not start; or, if it is not {@code BROKEN}, why its run before has ended
  * @param unreachable addresses of members that answer none of its connections; only with {@code rbac.markUnreachable}
  * @param healing empty before version 0.5.0
+ * @param lostWrites what the ensemble had lost when this process began to serve; reported for a day
  */
 public record MemberReport(
         String name,
@@ -68,7 +69,8 @@ public record MemberReport(
         Optional<AdoptionReport> adoption,
         Optional<ApplyFailure> applyFailure,
         @Json(omitEmpty = true) List<String> unreachable,
-        Optional<HealingReport> healing)
+        Optional<HealingReport> healing,
+        Optional<LostWrites> lostWrites)
         implements JsonObject {
 
     public static final String PATH = "/api/v1/member";

@@ -4,7 +4,6 @@ import static io.arkeeper.core.forming.FirstStart.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.Cause;
-import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Role;
 import io.arkeeper.core.Verdict;
@@ -216,14 +215,11 @@ final class FormingTest extends FormingFixture {
     }
 
     @Test
-    void joinsAsAnObserverWhereItIsNew() {
+    void joinsAlsoWhereItIsNew() {
         hear(1, with(ONE.atVersion(0x100000000L)));
         hear(3, EMPTY);
 
-        assertThat(decide(2, NEW, 3))
-                .isEqualTo(new Join(
-                        ONE.atVersion(0x100000000L).with(topology(3).seat(MemberId.ofOrdinal(1), Role.OBSERVER)),
-                        FIRST));
+        assertThat(decide(2, NEW, 3)).isEqualTo(new Join(ONE.atVersion(0x100000000L), FIRST));
     }
 
     @Test
@@ -247,10 +243,7 @@ final class FormingTest extends FormingFixture {
         hear(1, with(ONE.atVersion(0x100000000L)));
         hear(2, EMPTY);
 
-        assertThat(decide(3, BEGUN, 3))
-                .isEqualTo(new Join(
-                        ONE.atVersion(0x100000000L).with(topology(3).seat(MemberId.ofOrdinal(2), Role.OBSERVER)),
-                        FIRST));
+        assertThat(decide(3, BEGUN, 3)).isEqualTo(new Join(ONE.atVersion(0x100000000L), FIRST));
     }
 
     @Test
@@ -301,13 +294,12 @@ final class FormingTest extends FormingFixture {
     }
 
     @Test
-    void anObserverJoinsAsWhatItIs() {
+    void anObserverJoinsToo() {
         MemberIdentity observer = new MemberIdentity("ns", "zk-observer", 0, Role.OBSERVER);
         hear(1, with(THREE.atVersion(0x100000000L)));
 
         assertThat(Forming.decide(observer, NEW, topology(3), peers))
-                .isEqualTo(new Join(
-                        THREE.atVersion(0x100000000L).with(topology(3).seat(new MemberId(101), Role.OBSERVER)), FIRST));
+                .isEqualTo(new Join(THREE.atVersion(0x100000000L), FIRST));
     }
 
     @Test

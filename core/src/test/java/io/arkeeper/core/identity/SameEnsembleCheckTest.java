@@ -74,12 +74,33 @@ class SameEnsembleCheckTest {
         for (int id = 1; id <= 3; id++) {
             hear(id, serving(THEIRS, config(3, 0x100000000L)));
         }
-        hear(5, data(OURS, FIVE));
 
         SetAside expected = new SetAside("this volume holds data of ensemble 00000000000000f1, but zk-0 (serving),"
                 + " zk-1 (serving), zk-2 (serving) belong to 00000000000000f2, which has no member zk-3");
+        hear(5, data(OURS, THREE));
         assertThat(judge(4, FIVE)).isEqualTo(expected);
         assertThat(judge(4, THREE)).isEqualTo(expected);
+    }
+
+    /** That member may have formed the new ensemble only because it had lost its volume. */
+    @Test
+    void aVoterNeverGivesWayToAMemberOfItsOwnConfiguration() {
+        hear(1, serving(THEIRS, config(1, 0x100000000L)));
+
+        assertThat(judge(3, THREE)).isInstanceOf(Wait.class);
+    }
+
+    @Test
+    void aMajorityWaitsBesideAnotherEnsembleThatHasOneToo() {
+        hear(1, data(THEIRS, config(1, 0x100000000L)));
+        hear(2, data(OURS, THREE));
+
+        assertThat(judge(3, THREE))
+                .isEqualTo(new Wait("this volume belongs to ensemble 00000000000000f1, but zk-0 belongs to"
+                        + " 00000000000000f2. Each has a majority of its voters, and only one may serve. Run 'arkeeper"
+                        + " member resync POD' for the members of the wrong one, which moves their data aside"));
+        assertThat(SameEnsembleCheck.hasRival(self(3), OURS.orElseThrow(), peers))
+                .isTrue();
     }
 
     @Test

@@ -8,14 +8,17 @@ import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Ports;
 import io.arkeeper.core.Role;
 import io.arkeeper.core.ServerRole;
+import io.arkeeper.core.Topology;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;
 import io.arkeeper.core.adopt.OldServers;
 import io.arkeeper.core.application.Application;
 import io.arkeeper.core.backup.PathDifference;
 import io.arkeeper.core.backup.PathDifferences;
+import io.arkeeper.core.election.EnsembleRecord;
 import io.arkeeper.core.healing.RepairHistory;
 import io.arkeeper.core.healing.TreeDigests;
 import io.arkeeper.core.history.DeletionCause;
@@ -46,6 +49,7 @@ import io.arkeeper.core.report.DiskUsage;
 import io.arkeeper.core.report.EnsembleReport;
 import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.core.report.LoadReport;
+import io.arkeeper.core.report.LostWrites;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.MembershipView;
 import io.arkeeper.core.report.OldEnsembleReport;
@@ -165,7 +169,8 @@ final class SharedJsonTest {
                                 new HealingReport.Group(List.of("zk-0", "zk-2")),
                                 new HealingReport.Group(List.of("zk-1"))),
                         Optional.of("0x700000002"),
-                        Optional.of(new TreeDigests("5e1f", 7, Map.of("0x700000002", "9c0d"))))));
+                        Optional.of(new TreeDigests("5e1f", 7, Map.of("0x700000002", "9c0d"))))),
+                Optional.of(new LostWrites(0x600000002L, 0x600000009L)));
         MemberReport sparse = new MemberReport(
                 "zk-1",
                 empty(),
@@ -200,10 +205,24 @@ final class SharedJsonTest {
                 Optional.of(new AdoptionReport(AdoptionPhase.WAITING, OldEnsembleReport.UNSEEN, empty())),
                 empty(),
                 List.of(),
+                empty(),
                 empty());
 
         assertWrittenAndRead(
                 "member-report", MemberReport::toMap, json -> Tree.strict(json).as(MemberReport.class), full, sparse);
+    }
+
+    @Test
+    void ensembleRecord() {
+        EnsembleId ensemble = new EnsembleId("00000000000000f1");
+        EnsembleConfig config =
+                new Topology("ns", "zk", "zk-headless", "cluster.local", Ports.DEFAULT, 1).initialConfig();
+        assertWrittenAndRead(
+                "ensemble-record",
+                EnsembleRecord::toMap,
+                json -> Tree.strict(json).as(EnsembleRecord.class),
+                new EnsembleRecord(ensemble, config.atVersion(0x100000000L), 7, 0x700000003L),
+                new EnsembleRecord(ensemble, config, 1, 0));
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.metrics.Counts;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.peers.MemberAddress;
+import io.arkeeper.member.record.RecordReader;
 import io.arkeeper.member.repair.Repair;
 import io.arkeeper.member.repair.RestoreRequests;
 import io.arkeeper.member.running.MemberParts;
@@ -190,8 +191,12 @@ public final class MemberHttp implements AutoCloseable {
                         EarlierLogins.PATH,
                         _ -> json(member.server().flatMap(EmbeddedServer::earlierLogins), "it does not serve"));
         control.on("POST", "/fence", body -> ordered(member.fence().add(body), () -> {}));
-        Repair repair =
-                new Repair(member.context(), member.disk(), member.adoption()::current, member.applyFailures()::last);
+        Repair repair = new Repair(
+                member.context(),
+                member.disk(),
+                member.adoption()::current,
+                member.applyFailures()::last,
+                new RecordReader(member.records()));
         control.on("GET", DatabaseFacts.PATH, body -> HttpAnswer.json(JSON.std.asString(repair.disk())))
                 .on("GET", CopyList.PATH, body -> HttpAnswer.json(JSON.std.asString(repair.copies())))
                 .onQuery(

@@ -19,6 +19,7 @@ import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.config.Versions;
 import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.running.MemberParts;
+import io.arkeeper.member.running.RunningMember;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.status.Health;
@@ -93,7 +94,8 @@ final class MemberReporter {
                         .get()
                         .map(running -> running.unreachable().addresses())
                         .orElse(List.of()),
-                Optional.of(member.healing().report(member.server().flatMap(EmbeddedServer::database))));
+                Optional.of(member.healing().report(member.server().flatMap(EmbeddedServer::database))),
+                member.running().get().flatMap(RunningMember::lostWrites));
     }
 
     private VolumeReport volume(MemberStatus status) {

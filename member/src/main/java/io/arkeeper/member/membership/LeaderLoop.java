@@ -58,6 +58,7 @@ public final class LeaderLoop implements AutoCloseable {
     private final Loop loop = new Loop("membership", this::pause, this::turn);
     private volatile Optional<MembershipReport> report = Optional.empty();
     private volatile Optional<PerformedChange> lastChange = Optional.empty();
+    private volatile Set<MemberId> wantedVoters = Set.of();
     private String told = "";
     private boolean changed; // in the last turn
 
@@ -104,6 +105,11 @@ public final class LeaderLoop implements AutoCloseable {
         return lastChange;
     }
 
+    /** The voters that were wanted when it last led. */
+    public Set<MemberId> wantedVoters() {
+        return wantedVoters;
+    }
+
     /** After a change the next turn follows at once, because another change may be possible now. */
     private Duration pause() {
         return changed ? Duration.ZERO : TURN;
@@ -122,6 +128,7 @@ public final class LeaderLoop implements AutoCloseable {
         sizes.refresh();
         WantedConfiguration target =
                 WantedConfiguration.of(topology.get(), leading.get().config(), sizes.voters(), sizes.observers());
+        target.wanted().ifPresent(wanted -> wantedVoters = wanted.voters());
         MembershipReport next = plan(leading.get(), target);
         report = Optional.of(next);
         log(next.step());

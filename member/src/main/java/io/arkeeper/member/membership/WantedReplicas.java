@@ -13,6 +13,7 @@ import java.util.function.Function;
 public final class WantedReplicas {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Scale NOT_ASKED = new Scale.Unanswered("Kubernetes was not asked yet");
 
     private final Function<String, Scale> scales;
     private final MemberIdentity self;
@@ -28,12 +29,22 @@ public final class WantedReplicas {
 
     /** Asks again if the last answers are too old. */
     void refresh() {
-        long now = System.nanoTime();
-        if (voters.isEmpty() || now - askedNanos > INTERVAL.toNanos()) {
-            voters = better(voters, scales.apply(self.ensemble()));
+        if (isDue()) {
             observers = better(observers, scales.apply(self.observers()));
-            askedNanos = now;
+            refreshVoters();
         }
+    }
+
+    /** The same for the voters only. */
+    public void refreshVoters() {
+        if (isDue()) {
+            voters = better(voters, scales.apply(self.ensemble()));
+            askedNanos = System.nanoTime();
+        }
+    }
+
+    private boolean isDue() {
+        return voters.isEmpty() || System.nanoTime() - askedNanos > INTERVAL.toNanos();
     }
 
     private static Optional<Scale> better(Optional<Scale> known, Scale answer) {
@@ -41,8 +52,8 @@ public final class WantedReplicas {
         return isKnown || known.isEmpty() ? Optional.of(answer) : known;
     }
 
-    Scale voters() {
-        return voters.orElseThrow();
+    public Scale voters() {
+        return voters.orElse(NOT_ASKED);
     }
 
     Scale observers() {

@@ -7,9 +7,11 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.election.EnsembleRecord;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.core.forming.PeerStatement.Silent;
+import io.arkeeper.core.identity.SameEnsembleCheck;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
@@ -57,13 +59,16 @@ public final class Repair {
     private final Supplier<Optional<MemberDisk>> disk;
     private final Supplier<Optional<MemberAdoption>> adoption;
     private final Supplier<Optional<ApplyFailure>> applyFailure;
+    private final Supplier<Optional<EnsembleRecord>> record;
 
     /** @param disk is empty until the volume is locked, and present from then on */
     public Repair(
             MemberContext context,
             Supplier<Optional<MemberDisk>> disk,
             Supplier<Optional<MemberAdoption>> adoption,
-            Supplier<Optional<ApplyFailure>> applyFailure) {
+            Supplier<Optional<ApplyFailure>> applyFailure,
+            Supplier<Optional<EnsembleRecord>> record) {
+        this.record = record;
         this.context = context;
         this.disk = disk;
         this.adoption = adoption;
@@ -156,6 +161,9 @@ public final class Repair {
     }
 
     private Verdict withQuorum(SortedMap<MemberId, PeerReport> peers) {
+        if (hasRival(peers)) {
+            return Verdict.yes("moves its data aside, and joins the other ensemble");
+        }
         Map<MemberId, MemberId> serving = new TreeMap<>();
         peers.forEach((id, peer) ->
                 peer.leader().filter(leader -> peer.statement().serves()).ifPresent(leader -> serving.put(id, leader)));
@@ -171,6 +179,17 @@ public final class Repair {
         return verdict.yes() || leads || silence.isEmpty()
                 ? verdict
                 : Verdict.no("%s (%s)".formatted(verdict.reason(), silence));
+    }
+
+    /** Two ensembles with a quorum each wait for this choice, so neither needs to serve. */
+    private boolean hasRival(SortedMap<MemberId, PeerReport> peers) {
+        SortedMap<MemberId, PeerStatement> statements = new TreeMap<>();
+        peers.forEach((id, peer) -> statements.put(id, peer.statement()));
+        return context.status()
+                .get()
+                .ensemble()
+                .filter(own -> SameEnsembleCheck.hasRival(context.self(), own, statements))
+                .isPresent();
     }
 
     private String silence(SortedMap<MemberId, PeerReport> peers) {
@@ -230,6 +249,14 @@ public final class Repair {
                 .orElseGet(() -> reform(order, skipped));
     }
 
+    /** The lost volumes may have come further than those that the command has seen. */
+    private long usedEpoch(RecoveryOrder order) {
+        return record.get()
+                .filter(known -> context.status().get().ensemble().equals(Optional.of(known.ensemble())))
+                .map(known -> Math.max(known.epoch(), order.epoch()))
+                .orElse(order.epoch());
+    }
+
     private Verdict reform(RecoveryOrder order, List<Long> skipped) {
         DatabaseState state;
         RepairRoom room;
@@ -254,7 +281,7 @@ public final class Repair {
                     disk.get()
                             .orElseThrow()
                             .orders()
-                            .give(new DiskOrder.Reform(order.id(), Instant.now(), order.epoch(), skipped, lastGood));
+                            .give(new DiskOrder.Reform(order.id(), Instant.now(), usedEpoch(order), skipped, lastGood));
                     return Verdict.yes("copies its database, then forms the ensemble again");
                 });
     }

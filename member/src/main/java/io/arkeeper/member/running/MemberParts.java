@@ -8,6 +8,7 @@ import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.healing.Healing;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.peers.PeerLocator;
+import io.arkeeper.member.record.RecordStore;
 import io.arkeeper.member.repair.PodFence;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.start.AdoptionStart;
@@ -27,6 +28,7 @@ import java.util.random.RandomGenerator;
  *
  * @param random creates ids of ensembles, and tokens
  * @param tls empty if the member has no certificates
+ * @param records empty if the member keeps no record outside its volume
  * @param disk the volume, once it is locked
  * @param running stays present after the server has ended
  */
@@ -42,6 +44,7 @@ public record MemberParts(
         AdoptionStart adoption,
         ApplyFailures applyFailures,
         Healing healing,
+        Optional<RecordStore> records,
         Supplier<Optional<MemberDisk>> disk,
         Supplier<Optional<RunningMember>> running) {
 

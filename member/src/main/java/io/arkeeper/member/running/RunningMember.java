@@ -1,10 +1,14 @@
 package io.arkeeper.member.running;
 
+import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.disk.DiskSpace;
-import io.arkeeper.core.membership.MembershipStep.Change;
 import io.arkeeper.core.membership.Scale;
+import io.arkeeper.core.report.LostWrites;
+import io.arkeeper.core.start.RivalCheck.LargerEnsemble;
+import io.arkeeper.core.start.RivalCheck.NewerConfiguration;
+import io.arkeeper.core.start.RivalCheck.Rival;
 import io.arkeeper.member.auth.KnownApplications;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.chroot.ApplicationRecorder;
@@ -15,17 +19,23 @@ import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.RoomForCopy;
 import io.arkeeper.member.healing.EpochCheck;
 import io.arkeeper.member.healing.FileCheck;
 import io.arkeeper.member.healing.MissingFileCheck;
 import io.arkeeper.member.healing.TreeComparison;
+import io.arkeeper.member.log.Notice;
 import io.arkeeper.member.membership.LeaderLoop;
 import io.arkeeper.member.membership.PodReadiness;
+import io.arkeeper.member.membership.RivalMonitor;
 import io.arkeeper.member.membership.UnreachableMembers;
 import io.arkeeper.member.membership.WantedReplicas;
 import io.arkeeper.member.metrics.PrometheusMetrics;
+import io.arkeeper.member.record.FirstElection;
+import io.arkeeper.member.record.RecordReader;
+import io.arkeeper.member.record.RecordWriter;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.ServerOptions;
 import io.arkeeper.member.server.admin.IdentityNode;
@@ -46,9 +56,11 @@ import io.arkeeper.member.tls.MemberTls;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -83,6 +95,9 @@ public final class RunningMember implements AutoCloseable {
     private final EpochCheck epochCheck;
     private final Loop smallestVolume;
     private final LeaderLoop membership;
+    private final RivalMonitor rivals;
+    private final FirstElection firstElection;
+    private final Optional<RecordWriter> recordWriter;
     private final ChrootLoop chroots;
     private final ApplicationRecorder applications;
     private final UnreachableMembers unreachable;
@@ -90,18 +105,20 @@ public final class RunningMember implements AutoCloseable {
     private final SeatRelease seatRelease;
     private final AtomicBoolean leaving = new AtomicBoolean();
     private volatile Optional<MemberFailure> fullVolume = Optional.empty(); // only the thread of diskWatch writes it
-    private volatile Optional<MemberFailure> foreign = Optional.empty(); // only a thread of serverWatch writes it
+    private volatile Optional<MemberFailure> foreign = Optional.empty(); // written once
 
     /**
+     * @param config the newest configuration that the member knows
      * @param scales asks Kubernetes how many pods a StatefulSet wants
-     * @param events is told of each change of the membership that this member made
+     * @param events is told of each change of the membership that this member made, and of lost writes
      * @param pods takes unreachable members out of the Services, with {@code rbac.markUnreachable}
      */
     public RunningMember(
             MemberParts parts,
             MemberDisk disk,
+            EnsembleConfig config,
             Function<String, Scale> scales,
-            Consumer<Change> events,
+            Consumer<Notice> events,
             PodReadiness pods) {
         MemberContext context = parts.context();
         MemberSettings settings = context.settings();
@@ -117,7 +134,11 @@ public final class RunningMember implements AutoCloseable {
                 this::logReaders,
                 new DisposableCopies(room::disposableBytes, room::release),
                 parts.random());
-        server = new EmbeddedServer(serverOptions(parts, disk, volume));
+        firstElection = new FirstElection(status.get().ensemble(), config, events, InstantSource.system());
+        server = new EmbeddedServer(serverOptions(parts, disk, volume, firstElection));
+        recordWriter = parts.records()
+                .map(store -> new RecordWriter(
+                        store, server::progress, () -> status.get().ensemble()));
         EnsembleIdRecorder recorder = new EnsembleIdRecorder(
                 self,
                 disk.entry(),
@@ -130,7 +151,7 @@ public final class RunningMember implements AutoCloseable {
                         context::reports,
                         new IdentityNode(clients, self, parts.random())::agree)::find);
         serverWatch = new ServerWatch(
-                context, server, disk.gauge(), recorder, parts.adoption()::activity, this::endAsForeign);
+                context, server, disk.gauge(), recorder, firstElection, parts.adoption()::activity, this::endAsForeign);
         diskWatch = new DiskWatch(volume::check, disk.space()::ofEach, status, this::endForSpace);
         fileCheck = new FileCheck(parts.healing(), disk, server::database, parts.random());
         missingFiles = new MissingFileCheck(parts.healing(), disk, server::database);
@@ -145,8 +166,9 @@ public final class RunningMember implements AutoCloseable {
                 new WantedReplicas(scales, self),
                 () -> status.get().ensemble(),
                 context.questions()::reports,
-                events,
+                change -> events.accept(Notice.of(change)),
                 InstantSource.system());
+        rivals = new RivalMonitor(context, server, membership::wantedVoters, rival -> giveWay(rival, disk));
         KnownApplications known = parts.auth().applications();
         chroots = new ChrootLoop(
                 server::tree, new ChrootsFile(settings.config())::read, known::current, new PathMaker(clients));
@@ -161,7 +183,8 @@ public final class RunningMember implements AutoCloseable {
         return archiver().map(Function.<LogReaders>identity()).orElse(LogReaders.NONE);
     }
 
-    private static ServerOptions serverOptions(MemberParts parts, MemberDisk disk, VolumeKeeper volume) {
+    private static ServerOptions serverOptions(
+            MemberParts parts, MemberDisk disk, VolumeKeeper volume, FirstElection votes) {
         MemberSettings settings = parts.settings();
         BindAddresses ports = new BindAddresses(settings);
         return new ServerOptions(
@@ -170,6 +193,7 @@ public final class RunningMember implements AutoCloseable {
                 ports.address(),
                 PrometheusMetrics.into(parts.metrics()),
                 new ForeignEnsembleLookup(parts.context()),
+                votes,
                 parts.tls().map(Function.<QuorumSecurity>identity()).orElse(QuorumSecurity.PLAINTEXT),
                 settings.options().failover(),
                 new ProcessContext(
@@ -203,6 +227,7 @@ public final class RunningMember implements AutoCloseable {
                 epochCheck;
                 smallestVolume;
                 membership;
+                rivals;
                 chroots;
                 applications) {
             serverWatch.start();
@@ -213,12 +238,17 @@ public final class RunningMember implements AutoCloseable {
             epochCheck.start();
             smallestVolume.start();
             membership.start();
+            rivals.start();
+            recordWriter.ifPresent(RecordWriter::start);
+            Thread.ofPlatform().daemon().name("first-election").start(this::readRecord);
             chroots.start();
             applications.start();
             unreachable.start();
             backup.ifPresent(MemberBackup::start);
             Thread.ofPlatform().daemon().name("rehearse-stop").start(this::rehearseStop);
             server.run();
+        } finally {
+            recordWriter.ifPresent(RecordWriter::close);
         }
         if (!stop.isGiven()) {
             server.endedDatabase().ifPresent(missingFiles::beforeExit);
@@ -227,6 +257,11 @@ public final class RunningMember implements AutoCloseable {
                             MemberExit.UNEXPECTED,
                             "the server ended unexpectedly; see the lines above for the reason"));
         }
+    }
+
+    private void readRecord() {
+        firstElection.read(new RecordReader(parts.records()).get());
+        server.recountVotes();
     }
 
     private void rehearseStop() {
@@ -243,10 +278,23 @@ public final class RunningMember implements AutoCloseable {
         }
     }
 
+    private void giveWay(Rival rival, MemberDisk disk) {
+        switch (rival) {
+            case NewerConfiguration(String why) -> {
+                disk.orders().give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
+                endForVolume("restarts, to move its data aside and join again: " + why);
+            }
+            case LargerEnsemble(String why) -> endAsForeign(why);
+        }
+    }
+
     private void endAsForeign(String why) {
+        endForVolume("restarts, to wait before it takes part in an election: " + why);
+    }
+
+    private synchronized void endForVolume(String message) {
         if (foreign.isEmpty() && !stop.isGiven()) {
-            foreign = Optional.of(new MemberFailure(
-                    MemberExit.FOREIGN_DISK, "restarts, to wait before it takes part in an election: " + why));
+            foreign = Optional.of(new MemberFailure(MemberExit.FOREIGN_DISK, message));
             server.shutdown();
         }
     }
@@ -307,6 +355,11 @@ public final class RunningMember implements AutoCloseable {
 
     public LeaderLoop membership() {
         return membership;
+    }
+
+    /** See {@link FirstElection#loss}. */
+    public Optional<LostWrites> lostWrites() {
+        return firstElection.loss();
     }
 
     public UnreachableMembers unreachable() {

@@ -18,6 +18,7 @@ import io.arkeeper.core.identity.SameEnsembleDecision.Start;
 import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.peers.PeerQuestions;
+import io.arkeeper.member.record.FirstElection;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.ServerView;
 import io.arkeeper.member.status.CurrentStatus;
@@ -51,6 +52,7 @@ final class ServerWatch implements AutoCloseable {
     private final EmbeddedServer server;
     private final VolumeGauge gauge;
     private final EnsembleIdRecorder recorder;
+    private final FirstElection firstElection;
     private final CurrentStatus status;
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
@@ -72,12 +74,14 @@ final class ServerWatch implements AutoCloseable {
             EmbeddedServer server,
             VolumeGauge gauge,
             EnsembleIdRecorder recorder,
+            FirstElection firstElection,
             Supplier<Optional<Obstacle>> adopting,
             Consumer<String> whenForeign) {
         this.self = context.self();
         this.server = server;
         this.gauge = gauge;
         this.recorder = recorder;
+        this.firstElection = firstElection;
         this.status = context.status();
         this.topology = context.topology();
         this.questions = context.questions();
@@ -103,6 +107,7 @@ final class ServerWatch implements AutoCloseable {
         serving = view.get().serving();
         if (serving && !served) {
             recorder.serves(); // may fail, and is tried again then
+            firstElection.served();
             served = true;
         }
         Optional<Obstacle> activity = server.stalledDisk()
@@ -116,7 +121,7 @@ final class ServerWatch implements AutoCloseable {
         } else if (serving) {
             status.enter(MemberState.RUNNING, sentence(view.get()) + difference(view.get()));
         } else {
-            status.enter(MemberState.RUNNING, outlook);
+            status.enter(MemberState.RUNNING, firstElection.obstacle().orElse(outlook));
         }
         status.update(now -> now.observing(view, System.nanoTime()));
     }

@@ -2,27 +2,26 @@ package io.arkeeper.member.start;
 
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
-import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Obstacle;
-import io.arkeeper.core.Role;
 import io.arkeeper.core.Topology;
-import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.DiskFinding;
-import io.arkeeper.core.forming.Forming;
-import io.arkeeper.core.forming.FormingDecision.Form;
-import io.arkeeper.core.forming.FormingDecision.Join;
-import io.arkeeper.core.forming.FormingDecision.Wait;
 import io.arkeeper.core.forming.NewEnsemble;
 import io.arkeeper.core.forming.PeerStatement;
-import io.arkeeper.core.identity.SameEnsembleCheck;
-import io.arkeeper.core.identity.SameEnsembleDecision;
-import io.arkeeper.core.identity.SameEnsembleDecision.SetAside;
-import io.arkeeper.core.identity.SameEnsembleDecision.Start;
+import io.arkeeper.core.membership.Scale;
+import io.arkeeper.core.start.StartDecision;
+import io.arkeeper.core.start.StartDecision.Form;
+import io.arkeeper.core.start.StartDecision.Join;
+import io.arkeeper.core.start.StartDecision.Restart;
+import io.arkeeper.core.start.StartDecision.ServerConfig;
+import io.arkeeper.core.start.StartDecision.SetAside;
+import io.arkeeper.core.start.StartDecision.Wait;
+import io.arkeeper.core.start.Starting;
 import io.arkeeper.member.disk.DiskOrder;
 import io.arkeeper.member.disk.MemberDisk;
+import io.arkeeper.member.membership.WantedReplicas;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.status.CurrentStatus;
 import io.arkeeper.member.status.MemberContext;
@@ -33,22 +32,20 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Determines the configuration that the server starts with: the one on the volume unless {@link SameEnsembleCheck}
- * objects, or the one that {@link Forming} decides on after asking the peers.
- */
+/** Asks the peers, lets {@link Starting} decide, and writes to the volume what that decision needs. */
 public final class InitialConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(InitialConfiguration.class);
 
     private static final Duration SHORT_INTERVAL = Duration.ofMillis(100); // members of one install start together
     private static final Duration LONG_INTERVAL = Duration.ofSeconds(1);
-    private static final SameEnsembleDecision NO_DATA = new Start("the volume holds no data");
     private static final int MAX_QUICK_POLLS = 100; // at the short interval: ten seconds
 
     private final MemberIdentity self;
@@ -57,8 +54,13 @@ public final class InitialConfiguration {
     private final StopRequest stop;
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
+    private final boolean isAlone;
+    private final WantedReplicas sizes;
 
-    public InitialConfiguration(MemberContext context, MemberDisk disk) {
+    /** @param scales asks Kubernetes how many pods a StatefulSet wants */
+    public InitialConfiguration(MemberContext context, MemberDisk disk, Function<String, Scale> scales) {
+        this.isAlone = context.settings().isAlone();
+        this.sizes = new WantedReplicas(scales, context.self());
         this.self = context.self();
         this.disk = disk;
         this.status = context.status();
@@ -67,89 +69,81 @@ public final class InitialConfiguration {
         this.questions = context.questions();
     }
 
-    private boolean mayRestart(DiskFinding found) {
-        return disk.survey().hasDatabase() && known(found).has(self.id());
-    }
-
-    private EnsembleConfig known(DiskFinding found) {
-        return found.config().orElseGet(() -> topology.get().initialConfig());
-    }
-
-    private EnsembleConfig restart(DiskFinding found) {
-        EnsembleConfig known = known(found);
-        disk.entry().beginRestart(self, known);
-        LOG.info("restarts with its data as {} of configuration 0x{}", roleIn(known), known.versionText());
-        return known;
-    }
-
     /**
      * The configuration to start with, written to disk; empty if the member was stopped before there was one.
      *
-     * <p>Forming takes two steps, see {@link Forming}: the first configuration is written once all say that they never
-     * served, and an election begins once all have written it. Until then the questions continue, because the others
-     * may have elected a leader already.
+     * <p>Forming takes two steps: the first configuration is written once all say that they never served, and an
+     * election begins once all have written it. Until then the questions continue, because the others may have elected
+     * a leader already.
      *
-     * <p>A member with data starts after one short round of questions, unless members of another ensemble answer, see
-     * {@link SameEnsembleCheck}.
+     * <p>Kubernetes is asked only if the member can neither restart nor join, so it delays neither.
      */
-    public Optional<EnsembleConfig> decide(DiskFinding first) {
+    public Optional<ServerConfig> decide(DiskFinding first) {
         DiskFinding found = first;
+        SortedMap<MemberId, PeerStatement> peers = new TreeMap<>();
         for (int asked = 0; !stop.isGiven(); asked++) {
-            Topology wanted = topology.get();
-            boolean restarts = mayRestart(found);
-            Set<MemberId> concerned = Forming.concerned(found, wanted);
-            SortedMap<MemberId, PeerStatement> peers =
-                    asked == 0 && restarts ? questions.askBriefly(concerned) : questions.ask(concerned);
-            SameEnsembleDecision decision =
-                    disk.survey().hasDatabase() ? SameEnsembleCheck.judge(self, found, peers) : NO_DATA;
-            switch (decision) {
-                case Start start
-                when restarts -> {
-                    LOG.info("starts with the data on its volume: {}", start.reason());
-                    return Optional.of(restart(found));
+            Starting starting = new Starting(self, found, disk.survey().hasDatabase(), topology.get(), sizes.voters());
+            peers = starting.remembering(peers, ask(starting, asked == 0));
+            StartDecision decision = starting.decide(peers);
+            if (!starting.restarts() && !(decision instanceof Join)) {
+                sizes.refreshVoters();
+                if (starting.needsMoreAnswersFor(sizes.voters())) {
+                    continue;
                 }
-                case Start start -> {
-                    Optional<EnsembleConfig> config = formOrJoin(found, wanted, peers);
-                    if (config.isPresent()) {
-                        return config;
-                    }
-                    found = disk.survey().find();
-                }
-                case SetAside setAside -> found = setAside(setAside);
-                case SameEnsembleDecision.Wait wait ->
-                    status.enter(MemberState.ASKING_PEERS, new Obstacle(wait.cause(), wait.reason()));
             }
+            Optional<ServerConfig> config = carryOut(decision, found);
+            if (config.isPresent()) {
+                return config;
+            }
+            found = disk.survey().find();
             stop.pause(asked < MAX_QUICK_POLLS ? SHORT_INTERVAL : LONG_INTERVAL);
         }
         return Optional.empty();
     }
 
-    private Optional<EnsembleConfig> formOrJoin(
-            DiskFinding found, Topology wanted, SortedMap<MemberId, PeerStatement> peers) {
-        return switch (Forming.decide(self, found, wanted, peers)) {
-            case Form form -> form(found, form.newEnsemble(), peers);
+    private SortedMap<MemberId, PeerStatement> ask(Starting starting, boolean isFirst) {
+        Set<MemberId> ids = isAlone ? Set.of() : starting.asked();
+        return isFirst && starting.restarts() ? questions.askBriefly(ids) : questions.ask(ids);
+    }
+
+    private Optional<ServerConfig> carryOut(StartDecision decision, DiskFinding found) {
+        return switch (decision) {
+            case Restart restart -> Optional.of(restart(restart));
             case Join join -> Optional.of(join(found, join));
+            case Form form -> form(found, form);
+            case SetAside setAside -> {
+                setAside(setAside);
+                yield Optional.empty();
+            }
             case Wait wait -> {
-                status.enter(MemberState.ASKING_PEERS, new Obstacle(wait.cause(), wait.reason()));
+                status.enter(MemberState.ASKING_PEERS, wait.obstacle());
                 yield Optional.empty();
             }
         };
     }
 
-    private Optional<EnsembleConfig> form(
-            DiskFinding found, NewEnsemble newEnsemble, SortedMap<MemberId, PeerStatement> peers) {
-        EnsembleConfig config = newEnsemble.config();
+    private ServerConfig restart(Restart restart) {
+        EnsembleConfig newest = restart.config().newest();
+        LOG.info("starts with the data on its volume: {}", restart.reason());
+        disk.entry().beginRestart(self, restart.config().first());
+        LOG.info("restarts with its data as {} of configuration 0x{}", roleIn(newest), newest.versionText());
+        return restart.config();
+    }
+
+    private Optional<ServerConfig> form(DiskFinding found, Form form) {
+        NewEnsemble newEnsemble = form.newEnsemble();
         startForming(found, newEnsemble);
-        Verdict election = Forming.mayElect(newEnsemble, self, peers);
-        if (!election.yes()) {
-            status.enter(MemberState.ASKING_PEERS, new Obstacle(Cause.FORMING, election.reason()));
+        if (!form.mayElect().yes()) {
+            status.enter(
+                    MemberState.ASKING_PEERS,
+                    new Obstacle(Cause.FORMING, form.mayElect().reason()));
             return Optional.empty();
         }
         LOG.info(
                 "forms a new ensemble{} of voters {}",
                 newEnsemble.ensemble().map(id -> " " + id).orElse(""),
-                config.voters());
-        return Optional.of(config);
+                newEnsemble.config().voters());
+        return Optional.of(ServerConfig.of(newEnsemble.config()));
     }
 
     private void startForming(DiskFinding found, NewEnsemble newEnsemble) {
@@ -163,40 +157,26 @@ public final class InitialConfiguration {
         }
     }
 
-    private EnsembleConfig join(DiskFinding found, Join join) {
-        EnsembleConfig config = startingConfig(join.config());
-        boolean keepsData = disk.survey().hasDatabase();
-        Optional<EnsembleId> ensemble =
-                join.ensemble().or(() -> found.ensemble().filter(own -> keepsData));
-        disk.entry().beginJoining(self, config, ensemble);
-        tell(found.holding(keepsData ? DiskContent.DATA : DiskContent.AWAITING_SYNC, config, ensemble));
+    private ServerConfig join(DiskFinding found, Join join) {
+        EnsembleConfig config = join.config().newest();
+        DiskContent content = disk.survey().hasDatabase() ? DiskContent.DATA : DiskContent.AWAITING_SYNC;
+        disk.entry().beginJoining(self, join.config().first(), join.ensemble());
+        tell(found.holding(content, config, join.ensemble()));
         LOG.info(
                 "joins the ensemble of voters {} as {}, without a vote until it is synced",
                 config.voters(),
                 roleIn(config));
-        return config;
+        return join.config();
     }
 
     /** Done like a pending order, so that an interrupted process continues where it stopped. */
-    private DiskFinding setAside(SetAside decision) {
+    private void setAside(SetAside decision) {
         LOG.warn("moves its data aside and joins as a new member: {}", decision.reason());
         status.enter(MemberState.ASKING_PEERS, "moves its data aside: " + decision.reason());
         disk.orders().give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
         disk.repair().resync(self);
         disk.prepare();
-        DiskFinding emptied = disk.survey().find();
-        tell(emptied);
-        return emptied;
-    }
-
-    /**
-     * A configuration to which this member has added itself is not committed. It gets version 0, so that the leader's
-     * replaces it, and it is built again at every start until the leader has added the member.
-     */
-    private EnsembleConfig startingConfig(EnsembleConfig joined) {
-        return joined.seat(self.id()).filter(seat -> seat.role() == Role.VOTER).isPresent()
-                ? joined
-                : joined.atVersion(0);
+        tell(disk.survey().find());
     }
 
     private void tell(DiskFinding found) {

@@ -71,6 +71,7 @@ public final class TestMember implements AutoCloseable {
                 settings,
                 metrics,
                 scales,
+                Optional.empty(),
                 events,
                 new PodStatusClient(ApiServer.of(Map.of()), settings.identity().namespace(), InstantSource.system()),
                 new SecureRandom());

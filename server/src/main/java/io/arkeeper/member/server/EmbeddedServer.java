@@ -16,6 +16,7 @@ import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.internals.ZooKeeperFields;
 import io.arkeeper.member.server.clients.RequestThreads;
 import io.arkeeper.member.server.election.FailoverRules;
+import io.arkeeper.member.server.election.VoteGuard;
 import io.arkeeper.member.server.growth.GrowthByPath;
 import io.arkeeper.member.server.growth.GrowthLimits;
 import io.arkeeper.member.server.limits.ClientAnswerMemory;
@@ -93,6 +94,11 @@ public final class EmbeddedServer {
     /** Repeats a recent call to a member's election port, because the member has another address now. */
     public void callAgain(MemberId id) {
         Optional.ofNullable(peer).ifPresent(running -> running.callAgain(id.value()));
+    }
+
+    /** Call it when the {@link VoteGuard} has learnt something that no vote has told it. */
+    public void recountVotes() {
+        Optional.ofNullable(peer).ifPresent(GuardedPeer::recountVotes);
     }
 
     /** Closes the plaintext connections with other members, now that TLS is required. */
@@ -330,6 +336,11 @@ public final class EmbeddedServer {
         return servingLeader().map(leader -> new EmbeddedLeadership(peer, leader, options.clients()));
     }
 
+    /** Empty unless this server leads and serves. */
+    public Optional<LeaderProgress> progress() {
+        return servingLeader().map(leader -> new LeaderProgress(peer, leader));
+    }
+
     private Optional<GuardedLeader> servingLeader() {
         return servingServer().filter(LeaderZooKeeperServer.class::isInstance).map(server ->
                 (GuardedLeader) ((LeaderZooKeeperServer) server).getLeader());
@@ -389,6 +400,7 @@ public final class EmbeddedServer {
             PeerOptions own = new PeerOptions(
                     options.bindAddress(),
                     options.foreign(),
+                    options.votes(),
                     options.security(),
                     options.failover(),
                     options.context(),

@@ -4,6 +4,7 @@ import io.arkeeper.core.Failover;
 import io.arkeeper.member.server.admission.ForeignEnsembles;
 import io.arkeeper.member.server.admission.QuorumSecurity;
 import io.arkeeper.member.server.adoption.Adoption;
+import io.arkeeper.member.server.election.VoteGuard;
 import io.arkeeper.member.server.process.ProcessContext;
 import io.arkeeper.member.server.store.VolumeKeeper;
 import io.arkeeper.member.storage.NotApplied;
@@ -22,6 +23,7 @@ import java.util.function.LongSupplier;
  * @param bindAddress the one address that the quorum listens on; empty listens on all
  * @param metrics takes ZooKeeper's metrics
  * @param foreign recognises members of other ensembles, which neither follow nor vote here
+ * @param votes decides which votes of an election count
  * @param security how the server connects to the other members
  * @param failover what the server does about a lost leader
  * @param context of this process, once the server runs
@@ -38,6 +40,7 @@ public record ServerOptions(
         Optional<InetAddress> bindAddress,
         MetricsOptions metrics,
         ForeignEnsembles foreign,
+        VoteGuard votes,
         QuorumSecurity security,
         Failover failover,
         ProcessContext context,

@@ -91,7 +91,7 @@ final class ServerViews {
         }
     }
 
-    private static EnsembleConfig config(QuorumVerifier verifier) {
+    static EnsembleConfig config(QuorumVerifier verifier) {
         return EnsembleConfig.parse(verifier.getVersion(), verifier.toString());
     }
 }

@@ -10,6 +10,7 @@ import io.arkeeper.member.server.admission.QuorumSecurity;
 import io.arkeeper.member.server.applications.Confinement;
 import io.arkeeper.member.server.applications.RefusalLog;
 import io.arkeeper.member.server.credentials.Logins;
+import io.arkeeper.member.server.election.VoteGuard;
 import io.arkeeper.member.server.growth.GrowthByPath;
 import io.arkeeper.member.server.growth.GrowthLimits;
 import io.arkeeper.member.server.limits.OverloadLog;
@@ -52,6 +53,7 @@ public final class TestPeers {
         return new PeerOptions(
                 Optional.empty(),
                 foreign,
+                VoteGuard.NONE,
                 QuorumSecurity.PLAINTEXT,
                 Failover.DEFAULT,
                 context,

@@ -63,6 +63,9 @@ public record MemberAdvice(String release, String pod, String log, boolean other
             case DATA_LOST ->
                 "too many disks are lost for a quorum: bring back one that holds data; if there is none, `arkeeper recover %s` shows what each disk holds, asks, and forms the ensemble again from the best"
                         .formatted(release);
+            case BEHIND_RECORD ->
+                "bring back the members that it waits for, with their volumes; it then continues by itself. If their data are lost, `arkeeper recover %s` shows what each volume holds, and asks before it gives anything up"
+                        .formatted(release);
             case DATABASE_UNREADABLE ->
                 othersServe
                         ? "while the others have quorum, `arkeeper member resync %s %s` syncs it from the leader; without quorum see `arkeeper recover`"

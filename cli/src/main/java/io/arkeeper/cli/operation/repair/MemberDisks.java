@@ -6,6 +6,7 @@ import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.MemberReports;
 import io.arkeeper.cli.ensemble.ParallelRequests;
+import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.MemberId;
@@ -125,7 +126,8 @@ final class MemberDisks {
                             self.ensemble().map(EnsembleId::new),
                             disk.recoverable(),
                             disk.readError()),
-                    false);
+                    false,
+                    self.cause().equals(Optional.of(Cause.BEHIND_RECORD)));
         } catch (IOException | UnusableContent | InvalidSetting e) {
             return new Silent("its report about its disk cannot be read: " + e.getMessage());
         }

@@ -114,6 +114,11 @@ public final class LeaderTerm implements Term {
         return majority.awaitMajority();
     }
 
+    /** Whether a majority has followed it at or after this moment of {@code System.nanoTime}. */
+    public boolean isFollowedSince(long nanos) {
+        return majority.ledNanos() - nanos >= 0;
+    }
+
     /** Call it before a member learns that a session is valid, because it must know by then that it needs a lease. */
     public void greet(LearnerHandler member) {
         majority.greet(member);

@@ -2,9 +2,9 @@ package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.member.server.election.Ballots;
 import io.arkeeper.member.server.election.Ballots.Ballot;
+import io.arkeeper.member.server.election.VoteGuard;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.server.quorum.FastLeaderElection.Notification;
@@ -12,7 +12,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 
 /** The queue of notifications that an election reads. It ends the election's last wait when the {@link Ballots} are complete. */
 @SuppressWarnings("serial") // it is never serialised
-final class ElectionInbox extends LinkedBlockingQueue<Notification> {
+final class ElectionInbox extends GuardedVotes {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5); // the queue learns of no closed connection
 
@@ -24,14 +24,14 @@ final class ElectionInbox extends LinkedBlockingQueue<Notification> {
      * @param finalWait how long the election waits once a quorum agrees; this duration identifies that wait
      * @param votes whether this server is a voter
      */
-    ElectionInbox(Duration finalWait, Ballots ballots, BooleanSupplier votes) {
+    ElectionInbox(Duration finalWait, Ballots ballots, BooleanSupplier votes, VoteGuard guard, long self) {
+        super(guard, self);
         this.finalWait = finalWait;
         this.ballots = ballots;
         this.votes = votes;
     }
 
-    /** Replaces the queue of {@code election}. Call it before the first election. */
-    static void install(FastLeaderElection election, QuorumPeer peer) {
+    static ElectionInbox of(FastLeaderElection election, QuorumPeer peer, VoteGuard guard) {
         Ballots ballots = new Ballots(
                 () -> new Ballot(
                         election.proposedLeader,
@@ -41,13 +41,12 @@ final class ElectionInbox extends LinkedBlockingQueue<Notification> {
                 () -> others(peer),
                 voter ->
                         voter == peer.getCurrentVote().getId() && !election.manager.senderWorkerMap.containsKey(voter));
-        ElectionInbox inbox = new ElectionInbox(
+        return new ElectionInbox(
                 Duration.ofMillis(FastLeaderElection.finalizeWait),
                 ballots,
-                () -> peer.getCurrentAndNextConfigVoters().contains(peer.getMyId()));
-        LinkedBlockingQueue<Notification> before = election.recvqueue;
-        election.recvqueue = inbox;
-        before.drainTo(inbox);
+                () -> peer.getCurrentAndNextConfigVoters().contains(peer.getMyId()),
+                guard,
+                peer.getMyId());
     }
 
     private static Set<Long> others(QuorumPeer peer) {

@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
+import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.server.admission.ConnectionFilter;
 import io.arkeeper.member.server.admission.FilteringServerSocket;
 import io.arkeeper.member.server.admission.PeerAdmission;
@@ -164,6 +165,17 @@ public final class GuardedLeader extends Leader {
     /** The newest transaction that a quorum has acknowledged, or an earlier one: it takes no lock that writes need. */
     public long committed() {
         return lastCommitted;
+    }
+
+    /** The same, but until the first commit of the term the zxid that its database had before. */
+    public long lastCommittedTransaction() {
+        long committed = lastCommitted;
+        return Zxid.counter(committed) == 0 ? leaderStateSummary.getLastZxid() : committed;
+    }
+
+    /** See {@link LeaderTerm#isFollowedSince}. */
+    public boolean isFollowedSince(long nanos) {
+        return term.isFollowedSince(nanos);
     }
 
     /** Called by the constructor of ZooKeeper's class, so no field of this class is set yet. */

@@ -1,5 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.election.Progress;
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.server.election.ServerNames;
 import io.arkeeper.member.server.hold.PlainTerm;
@@ -21,6 +23,7 @@ import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
 
 /**
@@ -33,6 +36,8 @@ public class GuardedPeer extends QuorumPeer {
     private final Object epochLock = new Object();
     private volatile Optional<StaticConfig> staticConfig = Optional.empty();
     private volatile boolean makingLeader;
+    private boolean hasElected; // guarded by this
+    private volatile Optional<GuardedVotes> votes = Optional.empty();
 
     @SuppressWarnings("this-escape") // the parts only keep the reference
     public GuardedPeer(PeerOptions options) throws SaslException {
@@ -201,14 +206,60 @@ public class GuardedPeer extends QuorumPeer {
     @Override
     protected Election createElectionAlgorithm(int algorithm) {
         Election election = super.createElectionAlgorithm(algorithm);
-        if (election instanceof FastLeaderElection fast && !parts.options().isStock()) {
-            ElectionInbox.install(fast, this);
+        if (election instanceof FastLeaderElection fast) {
+            GuardedVotes inbox = parts.options().isStock()
+                    ? new GuardedVotes(parts.options().votes(), getMyId())
+                    : ElectionInbox.of(fast, this, parts.options().votes());
+            votes = Optional.of(inbox);
+            inbox.replaceQueueOf(fast);
         }
         return election;
     }
 
+    /** Called before each election, by the thread that elects. */
+    @Override
+    protected synchronized Election makeLEStrategy() {
+        hasElected = true;
+        try {
+            Optional<EnsembleConfig> newer = newerConfig();
+            if (newer.isPresent()) {
+                String text = newer.get().text() + "version=" + newer.get().versionText();
+                super.processReconfig(configFromString(text), null, null, false);
+            }
+            Progress own = new Progress(getCurrentEpoch(), getLastLoggedZxid());
+            votes.ifPresent(inbox -> inbox.electsWith(own));
+        } catch (IOException | ConfigException e) {
+            throw new IllegalStateException("cannot prepare the election", e);
+        }
+        return super.makeLEStrategy();
+    }
+
+    private Optional<EnsembleConfig> newerConfig() {
+        return Optional.of(parts.options().votes().newestConfig())
+                .filter(config -> config.version() > getQuorumVerifier().getVersion());
+    }
+
+    /** A newer configuration ends a running election, as it does when it comes with a vote. */
+    public final synchronized void recountVotes() {
+        if (hasElected && getPeerState() == ServerState.LOOKING && newerConfig().isPresent()) {
+            shuttingDownLE = true;
+            getElectionAlg().shutdown();
+        } else {
+            votes.ifPresent(GuardedVotes::recount);
+        }
+    }
+
+    /** A leader proposes an epoch above each one that it or a follower of its quorum has accepted. */
+    private void acceptUsedEpoch() throws IOException {
+        long used = parts.options().votes().usedEpoch().orElse(0L);
+        if (used > Math.max(0, getAcceptedEpoch())) {
+            setAcceptedEpoch(used);
+        }
+    }
+
     @Override
     protected Leader makeLeader(FileTxnSnapLog files) throws IOException {
+        acceptUsedEpoch();
         makingLeader = true;
         try {
             return parts.tls().opening(() -> new GuardedLeader(this, new GuardedLeaderServer(files, this)));
@@ -233,6 +284,7 @@ public class GuardedPeer extends QuorumPeer {
 
     @Override
     protected Follower makeFollower(FileTxnSnapLog files) throws IOException {
+        acceptUsedEpoch();
         return new GuardedFollower(this, files);
     }
 

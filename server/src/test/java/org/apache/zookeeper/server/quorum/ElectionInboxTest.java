@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.member.server.election.Ballots;
 import io.arkeeper.member.server.election.Ballots.Ballot;
+import io.arkeeper.member.server.election.VoteGuard;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,9 @@ final class ElectionInboxTest {
     private final ElectionInbox ballots = new ElectionInbox(
             Duration.ofSeconds(FINAL_WAIT_SECONDS),
             new Ballots(() -> OWN, () -> Set.of(1L, 2L), this::isLost),
-            () -> votes);
+            () -> votes,
+            VoteGuard.NONE,
+            3);
 
     @Test
     void doesNotWaitWhereEveryOtherVoterHasVotedForTheSame() throws InterruptedException {

@@ -1,0 +1,61 @@
+package io.arkeeper.core.election;
+
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.json.FieldWriter;
+import io.arkeeper.core.json.JsonObject;
+import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.MemberReport;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a leader has noted outside the volumes. A quorum had all of it on its disks when it was written.
+ *
+ * @param config the committed configuration
+ * @param epoch the leader's
+ * @param zxid the last committed transaction; 0 if the leader knows of none
+ */
+public record EnsembleRecord(EnsembleId ensemble, EnsembleConfig config, long epoch, long zxid) implements JsonObject {
+
+    /** A term begins with the counter 0, which no log has. Each member of that term has what came before. */
+    public static EnsembleRecord ofTerm(EnsembleId ensemble, EnsembleConfig config, long epoch, long lastZxid) {
+        return new EnsembleRecord(ensemble, config, epoch, Zxid.counter(lastZxid) == 0 ? 0 : lastZxid);
+    }
+
+    static EnsembleRecord from(Tree fields) {
+        String ensemble = fields.requiredText("ensemble");
+        return new EnsembleRecord(
+                fields.parse("ensemble", "an ensemble's id", () -> new EnsembleId(ensemble)),
+                fields.required(
+                        "config",
+                        (all, _) -> MemberReport.config(all.asMap())
+                                .filter(config -> !config.voters().isEmpty())),
+                fields.requiredNumber("epoch"),
+                fields.required("zxid", Tree::zxid));
+    }
+
+    @Override
+    public Map<String, Object> toMap() {
+        return new FieldWriter()
+                .put("ensemble", ensemble.value())
+                .put("configVersion", Zxid.text(config.version()))
+                .put("config", config.lines())
+                .put("epoch", epoch)
+                .put("zxid", Zxid.text(zxid))
+                .toMap();
+    }
+
+    public Progress progress() {
+        return new Progress(epoch, zxid);
+    }
+
+    /**
+     * Whether it says anything about a volume. It does not once a recovery has given that volume a configuration beyond
+     * the record's term, because the user has accepted the loss then.
+     */
+    public boolean concerns(Optional<EnsembleId> ofVolume, EnsembleConfig configOfVolume) {
+        return ofVolume.equals(Optional.of(ensemble)) && configOfVolume.version() < Zxid.endOf(epoch);
+    }
+}

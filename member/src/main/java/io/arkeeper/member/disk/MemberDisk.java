@@ -1,6 +1,7 @@
 package io.arkeeper.member.disk;
 
 import io.arkeeper.core.MemberExit;
+import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.member.common.DiskFailures;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.storage.DurableFile;
@@ -19,6 +20,7 @@ public final class MemberDisk implements AutoCloseable {
 
     private final DiskPaths paths;
     private final FileChannel lock;
+    private final MemberNotes notes;
     private final ConfigFiles configs;
     private final DiskSurvey survey;
     private final JoinRecord entry;
@@ -32,7 +34,7 @@ public final class MemberDisk implements AutoCloseable {
     private MemberDisk(DiskPaths paths, FileChannel lock) {
         this.paths = paths;
         this.lock = lock;
-        MemberNotes notes = new MemberNotes(paths);
+        this.notes = new MemberNotes(paths);
         this.configs = new ConfigFiles(paths);
         this.survey = new DiskSurvey(paths, notes, configs);
         this.entry = new JoinRecord(paths, notes, configs);
@@ -97,6 +99,16 @@ public final class MemberDisk implements AutoCloseable {
         Path probe = directory.resolve(".writable");
         Files.writeString(probe, "x".repeat(4096));
         Files.delete(probe);
+    }
+
+    /** ZooKeeper does not start without {@code myid}. Call it once the volume is known to be the member's. */
+    public void restoreMyid(MemberIdentity self) {
+        DiskFailures.writing(paths.root(), () -> notes.restoreMyid(self));
+    }
+
+    /** Writes a deleted {@code member.json} and {@code myid} again, so that the next start still knows its ensemble. */
+    public void restoreNotes() {
+        DiskFailures.writing(paths.root(), notes::restore);
     }
 
     public DiskPaths paths() {

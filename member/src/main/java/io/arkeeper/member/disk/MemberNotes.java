@@ -6,20 +6,25 @@ import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.storage.DurableFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The {@link MemberNote} on each volume, and ZooKeeper's {@code myid}: together they name the volume's owner. */
 final class MemberNotes {
 
     private final DiskPaths paths;
+    private final AtomicReference<Optional<MemberNote>> known = new AtomicReference<>(Optional.empty());
 
     MemberNotes(DiskPaths paths) {
         this.paths = paths;
     }
 
     Optional<MemberNote> besideData() {
-        return read(paths.note());
+        Optional<MemberNote> note = read(paths.note());
+        known.updateAndGet(last -> last.or(() -> note));
+        return note;
     }
 
     /** The one on the transaction log's own volume. */
@@ -52,15 +57,33 @@ final class MemberNotes {
     }
 
     /** Writes to every volume that it belongs to {@code self}, with its phase and its ensemble. */
-    void write(MemberIdentity self, Phase phase, Optional<EnsembleId> ensemble) throws IOException {
-        String text = new MemberNote(self, phase, paths.txnLog().isPresent(), ensemble).text();
+    synchronized void write(MemberIdentity self, Phase phase, Optional<EnsembleId> ensemble) throws IOException {
+        MemberNote note = new MemberNote(self, phase, paths.txnLog().isPresent(), ensemble);
+        String text = note.text();
         Optional<Path> besideLog = paths.noteBesideLog();
         if (besideLog.isPresent()) {
             DurableFile.replace(besideLog.get(), text); // first, so that data are never without the log they need
         }
         DurableFile.replace(paths.note(), text);
+        known.set(Optional.of(note));
+        restoreMyid(self);
+    }
+
+    void restoreMyid(MemberIdentity self) throws IOException {
         if (myid().isEmpty()) {
             DurableFile.replace(paths.myid(), self.id() + "\n");
+        }
+    }
+
+    /** Writes the note beside the data and {@code myid} again, if they were deleted while this process ran. */
+    synchronized void restore() throws IOException {
+        Optional<MemberNote> note = known.get();
+        if (note.isPresent() && Files.isDirectory(paths.dataDir())) {
+            if (Files.notExists(paths.note())) {
+                DurableFile.createFolders(paths.root());
+                DurableFile.replace(paths.note(), note.get().text());
+            }
+            restoreMyid(note.get().owner());
         }
     }
 }

@@ -11,6 +11,7 @@ import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class MissingFileCheck implements AutoCloseable {
 
     private final Healing healing;
     private final MemberContext context;
+    private final MemberDisk disk;
     private final JoinRecord notes;
     private final OwnResync resync;
     private final RepairFromMemory repair;
@@ -40,6 +42,7 @@ public final class MissingFileCheck implements AutoCloseable {
     public MissingFileCheck(Healing healing, MemberDisk disk, Supplier<Optional<LiveDatabase>> database) {
         this.healing = healing;
         this.context = healing.context();
+        this.disk = disk;
         this.notes = disk.entry();
         this.resync = new OwnResync(healing, disk);
         this.repair = new RepairFromMemory(healing, resync);
@@ -92,8 +95,11 @@ public final class MissingFileCheck implements AutoCloseable {
                     healing.waitBecause(repaired.reason());
                 }
             }
-            if (lacksNote && missing.isEmpty()) {
-                notes.restoreNoteBesideLog();
+            if (missing.isEmpty()) {
+                disk.restoreNotes();
+                if (lacksNote) {
+                    notes.restoreNoteBesideLog();
+                }
             }
         } catch (IOException | UncheckedIOException | MemberFailure e) {
             if (missing.isPresent()) {
@@ -112,9 +118,9 @@ public final class MissingFileCheck implements AutoCloseable {
                 : live.missingFiles().stream()
                         .filter(first::contains)
                         .findFirst()
-                        .map(file -> file + " is missing");
+                        .map(file -> file + (Files.exists(file) ? " was emptied or replaced" : " is missing"));
         if (found.isPresent() && missing.isEmpty()) {
-            LOG.error("{}, and its next start needs that file; do not delete a member's files", found.get());
+            LOG.error("{}, and its next start needs that file; do not delete or change a member's files", found.get());
         }
         note(found);
     }

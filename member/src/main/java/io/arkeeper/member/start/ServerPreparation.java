@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last phase before the server starts: checks that its ports are free, and writes {@code zoo.cfg}. */
+/** The last phase before the server starts: checks that its ports are free, and writes {@code zoo.cfg} and a missing {@code myid}. */
 public final class ServerPreparation {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerPreparation.class);
@@ -43,6 +43,7 @@ public final class ServerPreparation {
                         settings.bindAddress().isEmpty() && !settings.isAlone(),
                         keys);
         disk.configs().writeZooCfg(text);
+        disk.restoreMyid(settings.identity());
         settings.zooCfg().warnings().forEach(LOG::warn);
     }
 

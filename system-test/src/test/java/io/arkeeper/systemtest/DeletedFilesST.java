@@ -10,12 +10,16 @@ import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.storage.DatabaseFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.GZIPOutputStream;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An administrator deletes files of running members, whose memory is then the only copy. */
 final class DeletedFilesST {
@@ -222,6 +226,67 @@ final class DeletedFilesST {
                 ensemble.awaitStart(List.of(pod));
                 assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
             }
+        }
+    }
+
+    @Test
+    void aMemberStartsAgainAfterItsMyidWasDeleted() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
+            String pod = ensemble.pod(0);
+            ensemble.stop(pod);
+
+            Files.delete(ensemble.pods().data(pod).resolve("data/myid"));
+
+            ensemble.pods().start(pod);
+            ensemble.awaitStart(List.of(pod));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "txnLog: {storage: 1Gi}"})
+    void aMemberKeepsItsDataAndItsEnsembleAfterItsVolumesWereEmptied(String values) throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1, values)) {
+            String pod = ensemble.pod(0);
+            Path data = ensemble.pods().data(pod);
+            Children.create(ensemble.clients(), "/app", 30);
+            String note = Files.readString(data.resolve("member.json"));
+
+            ensemble.pods().pause(pod);
+            for (Path volume : List.of(data, data.resolveSibling("txnlog-" + pod))) {
+                for (Path entry : Directories.listIfPresent(volume)) {
+                    Directories.delete(entry);
+                }
+            }
+            ensemble.pods().resume(pod);
+            ensemble.stop(pod);
+
+            assertThat(data.resolve("member.json")).hasContent(note);
+            assertThat(data.resolve("data/myid")).hasContent("1");
+            ensemble.pods().start(pod);
+            ensemble.awaitStart(List.of(pod));
+            assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
+        }
+    }
+
+    @Test
+    void aMemberStartsAgainAfterItsLogsWereCompressed() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
+            String pod = ensemble.pod(0);
+            Children.create(ensemble.clients(), "/app", 30);
+
+            ensemble.pods().pause(pod);
+            for (DatabaseFiles.Named log : ensemble.files(pod).listLogs()) {
+                try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(Path.of(log.file() + ".gz")))) {
+                    Files.copy(log.file(), packed);
+                }
+                Files.delete(log.file());
+            }
+            ensemble.pods().resume(pod);
+            ensemble.stop(pod);
+
+            ensemble.pods().start(pod);
+            ensemble.awaitStart(List.of(pod));
+            assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 /** Reads one transaction log from beginning to end, and sums it up as runs of transactions and findings. */
 final class LogReader {
 
-    private static final int MAGIC = 0x5a4b4c47; // "ZKLG"
+    static final int MAGIC = 0x5a4b4c47; // "ZKLG"
 
     private final Named log;
     private final List<LogPart> parts = new ArrayList<>();

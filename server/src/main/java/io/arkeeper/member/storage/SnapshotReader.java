@@ -29,7 +29,7 @@ final class SnapshotReader {
     /** A zxid, a version, and the digest of the tree after that transaction. */
     static final int DIGEST_BYTES = Long.BYTES + Integer.BYTES + Long.BYTES;
 
-    private static final int MAGIC = 0x5a4b534e; // "ZKSN"
+    static final int MAGIC = 0x5a4b534e; // "ZKSN"
     private static final int ACL_AND_STAT_BYTES = Long.BYTES + 60;
     private static final int LONGEST_PATH = 1 << 24; // bytes
     private static final byte[] END_MARK = {0, 0, 0, 1, '/'};

@@ -18,6 +18,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,11 @@ import org.slf4j.LoggerFactory;
 public final class WritableDatabase {
 
     private static final Logger LOG = LoggerFactory.getLogger(WritableDatabase.class);
+    private static final String REPLACED = "replaced-";
 
     private final DatabaseFiles files;
+    private final List<DatabaseFolder> folders;
+    private final MissingFiles missing;
     private final LineageFile lineage;
     private final Object snapshotLock = new Object();
     private volatile LogIndex index = LogIndex.EMPTY; // changed under the lock
@@ -48,6 +52,8 @@ public final class WritableDatabase {
 
     public WritableDatabase(DatabaseFiles files) {
         this.files = files;
+        this.folders = List.of(new DatabaseFolder(files.snapshots()), new DatabaseFolder(files.logs()));
+        this.missing = new MissingFiles(files);
         this.lineage = new LineageFile(files.snapshots());
     }
 
@@ -143,6 +149,7 @@ public final class WritableDatabase {
     /** Call it once the log's first transaction is written. */
     public void logBegun(long start, long loggedBefore) throws IOException {
         forceLog(start); // also with forceSync=no
+        missing.logBegun(start);
         restoreFolders();
         Directories.force(files.logs()); // ZooKeeper syncs a log's content, but not its name
         long oldest =
@@ -163,19 +170,25 @@ public final class WritableDatabase {
         }
     }
 
-    /** Creates a {@code version-2} that a user has deleted. A missing folder above it may be a volume that is not mounted. */
+    /** Creates the folders that a user has deleted, as far as {@link DatabaseFolder} allows it. */
     public void restoreFolders() throws IOException {
-        for (Path folder : List.of(files.snapshots(), files.logs())) {
-            if (Files.notExists(folder) && Files.isDirectory(folder.getParent())) {
-                DurableFile.createFolders(folder);
-            }
+        for (DatabaseFolder folder : folders) {
+            folder.restore();
+        }
+    }
+
+    /** Call it before a log is ended for a snapshot. A deleted log can still be written while it is open. */
+    public void requireSnapshotFolder() throws IOException {
+        restoreFolders();
+        if (!Files.isDirectory(files.snapshots())) {
+            throw new NoSuchFileException(files.snapshots().toString(), null, "is its volume still mounted?");
         }
     }
 
     /** See {@link MissingFiles}. A change of the files during the call can make one seem to be missing, but not in two calls. */
     public List<Path> missingFiles() throws IOException {
         long snapshot = newestSnapshot;
-        return snapshot < 0 ? List.of() : MissingFiles.of(files, snapshot, index);
+        return snapshot < 0 ? List.of() : missing.find(snapshot, index);
     }
 
     /**
@@ -240,12 +253,26 @@ public final class WritableDatabase {
     }
 
     /**
-     * Notes that no start and no learner may rely on the logs up to this transaction. It deletes nothing.
+     * Notes that no start and no learner may rely on the logs up to this transaction. It deletes nothing, but renames those that were
+     * emptied or compressed: a start cannot know that they held nothing after the snapshot, and would refuse them.
      *
      * @param rolledAt the last transaction of a log that was closed before the newest snapshot, which must reach it
      */
     public void forgetLogs(long rolledAt) throws IOException {
         synchronized (snapshotLock) {
+            for (Named log : files.listLogs()) {
+                if (log.zxid() <= rolledAt && MissingFiles.hasLostContent(log)) {
+                    Files.move(
+                            log.file(),
+                            log.file().resolveSibling(REPLACED + log.name()),
+                            StandardCopyOption.ATOMIC_MOVE);
+                    Directories.force(files.logs());
+                    LOG.warn(
+                            "renamed {} to {}, because it is no readable log; no start needs it",
+                            log.file(),
+                            REPLACED + log.name());
+                }
+            }
             forgetLogs(rolledAt, newestSnapshot, Set.of());
         }
     }
@@ -265,6 +292,7 @@ public final class WritableDatabase {
         lineage.save();
         replaceIndex(known -> known.withLogsThat(start -> start > rolledAt || staying.contains(start))
                 .withUnlogged(snapshot));
+        missing.forgetLogs(rolledAt);
     }
 
     /**
@@ -325,6 +353,7 @@ public final class WritableDatabase {
             restoreFolders();
             replaceIndex(known -> known.withLogsBetween(0, zxid));
             isTruncated = true;
+            missing.forgetLogs(Long.MAX_VALUE);
             for (Named log : files.logsFrom(zxid).reversed()) { // the newest first, so that a power cut leaves no gap
                 if (log.zxid() > zxid) {
                     Files.delete(log.file());

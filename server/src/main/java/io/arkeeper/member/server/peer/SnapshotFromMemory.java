@@ -51,7 +51,7 @@ public final class SnapshotFromMemory {
         }
     }
 
-    /** The same for files that are gone. It removes nothing. */
+    /** The same for files that were deleted, emptied or replaced. It deletes nothing. */
     public boolean replaceMissing(long rolledAt) throws IOException {
         synchronized (database.treeLock()) {
             boolean isWritten = write(rolledAt, false);

@@ -102,9 +102,14 @@ public final class GuardedTxnSnapLog extends CheckedTxnSnapLog {
         });
     }
 
-    /** Ends the log's file, and returns its last transaction. Any thread may call it, also after the server has ended. */
+    /**
+     * Ends the log's file, and returns its last transaction. Any thread may call it, also after the server has ended.
+     *
+     * @throws IOException also if no snapshot could follow because its folder is gone; the log stays open then
+     */
     public synchronized long endLog() throws IOException {
         if (failure == null && !isClosed) {
+            database().requireSnapshotFolder();
             rollLog();
         }
         return lastSynced();

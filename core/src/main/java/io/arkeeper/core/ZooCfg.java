@@ -86,7 +86,12 @@ public record ZooCfg(
      * @param otherwise the value of {@code forceSync} if this file has none
      */
     public boolean syncsLog(String otherwise) {
-        return !others.getOrDefault("forceSync", otherwise).strip().equals("no");
+        String value = others.entrySet().stream()
+                .filter(entry -> OwnedKeys.plain(entry.getKey()).equals("forceSync"))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(otherwise);
+        return !value.strip().equals("no");
     }
 
     /** ZooKeeper does not start with a digest algorithm that it cannot use. */

@@ -40,8 +40,7 @@ public record EnsembleRecord(EnsembleId ensemble, EnsembleConfig config, long ep
     public Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("ensemble", ensemble.value())
-                .put("configVersion", Zxid.text(config.version()))
-                .put("config", config.lines())
+                .putAll(MemberReport.fieldsOf(config))
                 .put("epoch", epoch)
                 .put("zxid", Zxid.text(zxid))
                 .toMap();

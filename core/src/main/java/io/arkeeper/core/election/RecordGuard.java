@@ -1,6 +1,7 @@
 package io.arkeeper.core.election;
 
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Obstacle;
 import io.arkeeper.core.database.Zxid;
@@ -66,14 +67,14 @@ public record RecordGuard(EnsembleRecord record, Map<MemberId, Progress> votes) 
                 .map(best -> new LostWrites(best.zxid(), record.zxid()));
     }
 
-    /** Present if only this guard keeps a quorum from electing a leader. */
-    public Optional<Obstacle> obstacle() {
+    /** Present if only this guard keeps a quorum of the server's configuration from electing a leader. */
+    public Optional<Obstacle> obstacle(EnsembleConfig config) {
         Progress needed = needed();
         List<MemberId> behind = votes.entrySet().stream()
                 .filter(vote -> vote.getValue().zxid() >= 0 && !vote.getValue().reaches(needed))
                 .map(Map.Entry::getKey)
                 .toList();
-        if (!record.config().isQuorum(behind)) {
+        if (!config.isQuorum(behind)) {
             return Optional.empty();
         }
         List<String> awaited = record.config().voters().stream()

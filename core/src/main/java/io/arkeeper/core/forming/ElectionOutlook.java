@@ -9,6 +9,7 @@ import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.core.forming.PeerStatement.Silent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -20,6 +21,19 @@ import java.util.SortedMap;
 public final class ElectionOutlook {
 
     private ElectionOutlook() {}
+
+    /** The same for a member that has a change in its log, and so needs a majority of the proposed voters too. */
+    public static Obstacle explain(
+            EnsembleConfig config,
+            Optional<EnsembleConfig> proposed,
+            MemberId self,
+            DiskContent own,
+            SortedMap<MemberId, PeerStatement> peers) {
+        Obstacle committed = explain(config, self, own, peers);
+        return proposed.filter(next -> committed.cause() == Cause.ELECTING && next.version() > config.version())
+                .map(next -> explain(next, self, own, peers))
+                .orElse(committed);
+    }
 
     /**
      * Never empty: the caller knows that there is no leader.

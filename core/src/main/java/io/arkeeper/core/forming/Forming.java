@@ -141,6 +141,9 @@ public final class Forming {
         Optional<EnsembleId> syncedBy = serving.stream().findFirst();
         Stream<EnsembleConfig> ofPeers = knowing.stream()
                 .filter(answer -> !answer.belongsToOtherEnsembleThan(ensemble))
+                .filter(answer -> serving.isEmpty()
+                        ? !(answer.awaitsSync() && own.content().isDatabase())
+                        : answer.serving())
                 .flatMap(answer -> answer.config().stream());
         // A member that was removed may know better than one that was down meanwhile.
         return Stream.concat(ofPeers, own.config().filter(_ -> own.content().isDatabase()).stream())

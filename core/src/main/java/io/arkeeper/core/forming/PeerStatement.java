@@ -44,9 +44,17 @@ public sealed interface PeerStatement {
                 && answer.belongsToOtherEnsembleThan(own);
     }
 
-    /** Its configuration, if it belongs to {@code ensemble}; empty where either is unknown. */
+    /** Whether it has its configuration only from other members, which may have been of another ensemble. */
+    default boolean awaitsSync() {
+        return this instanceof Answered answer && answer.content() == DiskContent.AWAITING_SYNC && !answer.serving();
+    }
+
+    /** Its configuration, if that is known to be one of {@code ensemble}. */
     default Optional<EnsembleConfig> configOf(Optional<EnsembleId> ensemble) {
-        return this instanceof Answered answer && ensemble.isPresent() && ensemble.equals(answer.ensemble())
+        return this instanceof Answered answer
+                        && ensemble.isPresent()
+                        && ensemble.equals(answer.ensemble())
+                        && !awaitsSync()
                 ? answer.config()
                 : Optional.empty();
     }

@@ -77,7 +77,7 @@ public final class SameEnsembleCheck {
     public static SameEnsembleDecision judge(
             MemberIdentity self, DiskFinding own, SortedMap<MemberId, PeerStatement> peers) {
         return own.ensemble()
-                .map(ensemble -> new SameEnsembleCheck(self, ensemble, own.config(), peers).judge())
+                .map(ensemble -> new SameEnsembleCheck(self, ensemble, own.config(), peers).judge(own.content()))
                 .orElseGet(() -> withoutIdentity(self, peers));
     }
 
@@ -97,7 +97,7 @@ public final class SameEnsembleCheck {
                 : new Start("the volume does not say to which ensemble it belongs");
     }
 
-    private SameEnsembleDecision judge() {
+    private SameEnsembleDecision judge(DiskContent content) {
         if (otherEnsembles.isEmpty()) {
             return new Start("no member of another ensemble answers");
         }
@@ -106,7 +106,8 @@ public final class SameEnsembleCheck {
         }
         // An older configuration may name voters that have left: this member would wait for them, and others for it.
         Optional<EnsembleConfig> config = newest(Stream.concat(
-                ownConfig.stream(), sameEnsemble.values().stream().flatMap(answer -> answer.config().stream())));
+                ownConfig.stream(),
+                sameEnsemble.values().stream().flatMap(answer -> answer.configOf(Optional.of(ensemble)).stream())));
         Set<MemberId> electing = electing();
         if (config.filter(known -> known.isQuorum(electing)).isPresent()) {
             return anotherHasQuorum() ? new Wait(choosing()) : new Start("a majority of its ensemble answers");
@@ -116,7 +117,7 @@ public final class SameEnsembleCheck {
         boolean one = serving.stream().map(Answered::ensemble).distinct().count() == 1;
         Optional<EnsembleConfig> theirs = newest(serving.stream().flatMap(answer -> answer.config().stream()));
         return one
-                        && !listsMemberOfAnother(config)
+                        && (content.neverServed() || !listsMemberOfAnother(config))
                         && theirs.filter(known -> !known.has(self.id())).isPresent()
                 ? new SetAside("this volume holds data of ensemble %s, but %s, which has no member %s"
                         .formatted(ensemble, byEnsemble(), self.podName()))

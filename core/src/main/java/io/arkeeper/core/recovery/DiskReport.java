@@ -1,5 +1,6 @@
 package io.arkeeper.core.recovery;
 
+import io.arkeeper.core.EnsembleConfig;
 import java.util.Optional;
 
 /** What is known of one member's volume before a recovery. */
@@ -16,11 +17,13 @@ public sealed interface DiskReport {
      *
      * @param serving whether its member serves clients as part of a quorum
      * @param isBehindRecord whether its member waits because the voters that answer are behind the ensemble's record
+     * @param proposed a configuration in its log that it does not know to be committed; it elects only with a majority of both
      */
-    record Holds(DiskSummary disk, boolean serving, boolean isBehindRecord) implements DiskReport {
+    record Holds(DiskSummary disk, boolean serving, boolean isBehindRecord, Optional<EnsembleConfig> proposed)
+            implements DiskReport {
 
         public Holds(DiskSummary disk, boolean serving) {
-            this(disk, serving, false);
+            this(disk, serving, false, Optional.empty());
         }
     }
 

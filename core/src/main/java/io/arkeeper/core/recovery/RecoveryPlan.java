@@ -203,11 +203,11 @@ public sealed interface RecoveryPlan {
 
         private Optional<RecoveryPlan> possibleQuorum() {
             EnsembleConfig config = config();
-            List<MemberId> electing = sameEnsemble().stream()
+            List<DiskSummary> starting = sameEnsemble().stream()
                     .filter(disk -> disk.starts() && unapplied.of(disk.pod()).isEmpty())
-                    .map(DiskSummary::id)
                     .toList();
-            if (config.isQuorum(electing) && !isBehindRecord()) {
+            List<MemberId> electing = starting.stream().map(DiskSummary::id).toList();
+            if (!isBehindRecord() && starting.stream().anyMatch(disk -> wouldBeElected(disk, starting, config))) {
                 return Optional.of(refuse(
                         Why.NOT_NEEDED,
                         "%d of %d voters hold data, which is a majority: they elect a leader by themselves. Run 'arkeeper status' to see what prevents it"
@@ -253,6 +253,24 @@ public sealed interface RecoveryPlan {
                     .filter(pod -> config.seats().values().stream()
                             .noneMatch(seat -> seat.podName().equals(pod)))
                     .toList();
+        }
+
+        /** A member with a proposed configuration in its log elects only with a majority of that one too. */
+        private boolean wouldBeElected(DiskSummary candidate, List<DiskSummary> starting, EnsembleConfig config) {
+            List<DiskSummary> voting = starting.stream()
+                    .filter(disk -> !disk.reachesBeyond(candidate))
+                    .toList();
+            List<MemberId> ids = voting.stream().map(DiskSummary::id).toList();
+            return (config.isVoter(candidate.id())
+                            || proposed(candidate, config).anyMatch(next -> next.isVoter(candidate.id())))
+                    && config.isQuorum(ids)
+                    && voting.stream().flatMap(disk -> proposed(disk, config)).allMatch(next -> next.isQuorum(ids));
+        }
+
+        private Stream<EnsembleConfig> proposed(DiskSummary disk, EnsembleConfig config) {
+            return members.get(disk.pod()) instanceof Holds holds
+                    ? holds.proposed().filter(next -> next.version() > config.version()).stream()
+                    : Stream.empty();
         }
 
         private boolean isBehindRecord() {

@@ -149,6 +149,13 @@ public record MemberReport(
                 .toList();
     }
 
+    /** The fields that {@link #config(Map)} reads. */
+    public static FieldWriter fieldsOf(EnsembleConfig config) {
+        return new FieldWriter()
+                .put("configVersion", "0x" + config.versionText())
+                .put("config", config.lines());
+    }
+
     /** Reads {@code config} and {@code configVersion}, which the answer at {@code /disk} has too. */
     public static Optional<EnsembleConfig> config(Map<?, ?> map) {
         Tree fields = Tree.strict(map);

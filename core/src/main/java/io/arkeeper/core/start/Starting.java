@@ -66,6 +66,13 @@ public record Starting(MemberIdentity self, DiskFinding own, boolean hasDatabase
     /** The members to ask. A single server asks the next two as well, which each larger ensemble has. */
     public Set<MemberId> asked() {
         Set<MemberId> ids = expected();
+        ids.addAll(alwaysAsked(own, topology));
+        return ids;
+    }
+
+    /** Those that are asked whatever Kubernetes says. */
+    public static Set<MemberId> alwaysAsked(DiskFinding own, Topology topology) {
+        Set<MemberId> ids = new TreeSet<>(Forming.concerned(own, topology));
         ordinals(FEWEST_OF_SEVERAL).forEach(ids::add);
         return ids;
     }
@@ -105,8 +112,7 @@ public record Starting(MemberIdentity self, DiskFinding own, boolean hasDatabase
         };
     }
 
-    /** The newest of {@code known} and the configurations that members of {@code ensemble} report. */
-    public static EnsembleConfig newest(
+    private static EnsembleConfig newest(
             Optional<EnsembleId> ensemble, EnsembleConfig known, SortedMap<MemberId, PeerStatement> peers) {
         return peers.values().stream()
                 .flatMap(peer -> peer.configOf(ensemble).stream())

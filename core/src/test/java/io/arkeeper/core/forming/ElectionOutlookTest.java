@@ -131,6 +131,6 @@ class ElectionOutlookTest {
     }
 
     private Obstacle explain(DiskContent own) {
-        return ElectionOutlook.explain(FirstStart.topology(3).initialConfig(), new MemberId(1), own, peers);
+        return ElectionOutlook.explain(FormingFixture.topology(3).initialConfig(), new MemberId(1), own, peers);
     }
 }

@@ -1,11 +1,11 @@
 package io.arkeeper.core.forming;
 
-import static io.arkeeper.core.forming.FirstStart.topology;
-
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
+import io.arkeeper.core.Ports;
+import io.arkeeper.core.Topology;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.DiskFinding;
 import io.arkeeper.core.forming.PeerStatement.Answered;
@@ -41,6 +41,10 @@ abstract class FormingFixture {
 
     FormingDecision decide(int id, DiskFinding own, int servers) {
         return Forming.decide(self(id), own, topology(servers), peers);
+    }
+
+    static Topology topology(int servers) {
+        return new Topology("ns", "zk", "zk-headless", "cluster.local", Ports.DEFAULT, servers);
     }
 
     static MemberIdentity self(int id) {

@@ -1,6 +1,5 @@
 package io.arkeeper.core.forming;
 
-import static io.arkeeper.core.forming.FirstStart.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.Cause;

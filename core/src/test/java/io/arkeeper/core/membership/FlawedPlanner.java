@@ -4,7 +4,7 @@ package io.arkeeper.core.membership;
  * Planners with one planted flaw each, and what the rules say of the first world that shows it. They prove that the
  * exhaustive tests can fail.
  */
-enum FlawedPlanner implements Planner {
+public enum FlawedPlanner implements Planner {
     PROMOTES_WITHOUT_SYNC("member {1} joins before it is in sync") {
         @Override
         public Plan next(World world) {

@@ -8,7 +8,7 @@ import io.arkeeper.core.membership.MembershipStep.Wait;
 import java.util.Set;
 
 /** A step in bits, able to express what {@link MembershipStep} cannot: several changes at once. */
-record Plan(Kind kind, int voters, int observers, long version, String reason) {
+public record Plan(Kind kind, int voters, int observers, long version, String reason) {
 
     enum Kind {
         CHANGE,
@@ -32,7 +32,7 @@ record Plan(Kind kind, int voters, int observers, long version, String reason) {
         return new Plan(kind, voters, observers, other, reason);
     }
 
-    boolean isChange() {
+    public boolean isChange() {
         return kind == Kind.CHANGE;
     }
 

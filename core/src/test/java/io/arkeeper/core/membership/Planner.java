@@ -1,7 +1,7 @@
 package io.arkeeper.core.membership;
 
 /** Something that plans: the planner itself, or one with a planted flaw. */
-interface Planner {
+public interface Planner {
 
     Planner REAL = world -> {
         EnsembleView view = world.view();

@@ -6,12 +6,12 @@ import java.util.Optional;
  * The planner's invariants, said a second time and in another way: which single changes a world allows. A plan must be
  * one of them, and must be to wait only if there is none.
  */
-final class PlannerRules {
+public final class PlannerRules {
 
     private PlannerRules() {}
 
     /** What is wrong with a plan, as one sentence. */
-    static Optional<String> violation(World world, Plan plan) {
+    public static Optional<String> violation(World world, Plan plan) {
         return Optional.ofNullable(
                 switch (plan.kind()) {
                     case CHANGE -> objectionToChange(world, plan);

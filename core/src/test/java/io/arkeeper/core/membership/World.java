@@ -20,7 +20,7 @@ import java.util.Set;
  * @param wanted how many voters are wanted, at the lowest ordinals
  * @param wantedObservers a set of ordinals, all above those of the voters
  */
-record World(
+public record World(
         int wanted,
         int wantedObservers,
         int voters,

@@ -39,6 +39,20 @@ public final class ConfigFiles {
         DurableFile.replace(paths.dynamicConfig(config), config.text());
     }
 
+    /** A change that is in the log, and that the member does not know to be committed. */
+    public Optional<EnsembleConfig> proposed() {
+        return VolumeFiles.read(paths.proposedConfig()).map(text -> EnsembleConfig.parse(0, text));
+    }
+
+    /** Deletes each configuration whose version is higher, because the next start would take it. */
+    void dropAfter(EnsembleConfig config) throws IOException {
+        for (Path file : VolumeFiles.list(paths.conf(), DYNAMIC)) {
+            if (version(file).filter(version -> version > config.version()).isPresent()) {
+                Files.delete(file);
+            }
+        }
+    }
+
     /** Deletes a proposed change, to which no member is left that could agree. */
     void dropProposed() throws IOException {
         Files.deleteIfExists(paths.proposedConfig());

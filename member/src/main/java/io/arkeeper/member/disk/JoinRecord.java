@@ -15,8 +15,8 @@ import java.util.Optional;
  * Records how the member joins its ensemble before its server starts, so that the next start knows it after an
  * interruption.
  *
- * <p>Nothing is ever deleted to get past an error. The one file removed is the {@code initialize} marker, when this
- * member turns from forming to joining: otherwise it would give an empty volume a vote.
+ * <p>Nothing is ever deleted to get past an error. The {@code initialize} marker is removed when this member turns from
+ * forming to joining: otherwise it would give an empty volume a vote.
  */
 public final class JoinRecord {
 
@@ -56,6 +56,11 @@ public final class JoinRecord {
             takeVote();
             configs.write(config);
         });
+    }
+
+    /** For a volume without a database: its later configurations came from members of another history. */
+    public void forgetConfigsAfter(EnsembleConfig joined) {
+        writing(() -> configs.dropAfter(joined));
     }
 
     /** Deletes the marker, and with it the vote of the empty database. */

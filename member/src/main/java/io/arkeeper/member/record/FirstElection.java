@@ -81,8 +81,8 @@ public final class FirstElection implements VoteGuard {
     }
 
     /** See {@link RecordGuard#obstacle}. */
-    public synchronized Optional<Obstacle> obstacle() {
-        return guard().flatMap(RecordGuard::obstacle);
+    public synchronized Optional<Obstacle> obstacle(EnsembleConfig current) {
+        return guard().flatMap(guard -> guard.obstacle(current));
     }
 
     private Optional<RecordGuard> guard() {

@@ -23,6 +23,7 @@ import io.arkeeper.core.recovery.RepairRoom;
 import io.arkeeper.core.recovery.Resync;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
+import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.config.Versions;
 import io.arkeeper.member.disk.DiskOrder;
@@ -82,6 +83,9 @@ public final class Repair {
                 .put("name", context.self().podName())
                 .put("configVersion", config.map(EnsembleConfig::version).map(Zxid::text))
                 .put("config", config.map(EnsembleConfig::lines))
+                .put(
+                        "proposed",
+                        disk.get().flatMap(own -> own.configs().proposed()).map(MemberReport::fieldsOf))
                 .putAll(state().map(DatabaseReport::new)
                         .map(DatabaseReport::fields)
                         .orElse(Map.of()))

@@ -3,6 +3,7 @@ package io.arkeeper.member.running;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Topology;
+import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
 import io.arkeeper.member.peers.PeerQuestions;
@@ -59,10 +60,15 @@ final class ForeignEnsembleLookup implements ForeignEnsembles {
         List<Map.Entry<MemberId, PeerStatement>> knowing = questions.askBriefly(ids).entrySet().stream()
                 .filter(peer -> knows(peer.getValue(), version))
                 .toList();
-        boolean alone =
-                !knowing.isEmpty() && knowing.stream().allMatch(peer -> isForeign(peer.getKey(), peer.getValue()));
+        boolean holdsData = status.get().content().equals(Optional.of(DiskContent.DATA));
+        boolean alone = !knowing.isEmpty()
+                && knowing.stream()
+                        .allMatch(peer -> isForeign(peer.getKey(), peer.getValue())
+                                || (holdsData && peer.getValue().awaitsSync()));
         if (alone) {
-            LOG.warn("ignores configuration 0x{}, which belongs to another ensemble", Long.toHexString(version));
+            LOG.warn(
+                    "ignores configuration 0x{}, which no member with data of this ensemble has",
+                    Long.toHexString(version));
         }
         return alone;
     }

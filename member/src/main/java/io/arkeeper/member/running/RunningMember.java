@@ -6,8 +6,6 @@ import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.core.membership.Scale;
 import io.arkeeper.core.report.LostWrites;
-import io.arkeeper.core.start.RivalCheck.LargerEnsemble;
-import io.arkeeper.core.start.RivalCheck.NewerConfiguration;
 import io.arkeeper.core.start.RivalCheck.Rival;
 import io.arkeeper.member.auth.KnownApplications;
 import io.arkeeper.member.backup.Archiver;
@@ -151,7 +149,7 @@ public final class RunningMember implements AutoCloseable {
                         context::reports,
                         new IdentityNode(clients, self, parts.random())::agree)::find);
         serverWatch = new ServerWatch(
-                context, server, disk.gauge(), recorder, firstElection, parts.adoption()::activity, this::endAsForeign);
+                context, server, disk, recorder, firstElection, parts.adoption()::activity, this::endAsForeign);
         diskWatch = new DiskWatch(volume::check, disk.space()::ofEach, status, this::endForSpace);
         fileCheck = new FileCheck(parts.healing(), disk, server::database, parts.random());
         missingFiles = new MissingFileCheck(parts.healing(), disk, server::database);
@@ -279,17 +277,16 @@ public final class RunningMember implements AutoCloseable {
     }
 
     private void giveWay(Rival rival, MemberDisk disk) {
-        switch (rival) {
-            case NewerConfiguration(String why) -> {
-                disk.orders().give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
-                endForVolume("restarts, to move its data aside and join again: " + why);
-            }
-            case LargerEnsemble(String why) -> endAsForeign(why);
+        if (rival.setsDataAside()) {
+            disk.orders().give(new DiskOrder.Resync(UUID.randomUUID().toString(), Instant.now()));
+            endForVolume("restarts, to move its data aside and join again: " + rival.reason());
+        } else {
+            endAsForeign(rival.reason());
         }
     }
 
     private void endAsForeign(String why) {
-        endForVolume("restarts, to wait before it takes part in an election: " + why);
+        endForVolume("restarts, to ask the others before it takes part in an election: " + why);
     }
 
     private synchronized void endForVolume(String message) {

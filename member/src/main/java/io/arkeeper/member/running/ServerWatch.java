@@ -10,12 +10,11 @@ import io.arkeeper.core.Topology;
 import io.arkeeper.core.disk.DiskContent;
 import io.arkeeper.core.disk.DiskFinding;
 import io.arkeeper.core.forming.ElectionOutlook;
-import io.arkeeper.core.forming.Forming;
 import io.arkeeper.core.forming.PeerStatement;
-import io.arkeeper.core.identity.SameEnsembleCheck;
-import io.arkeeper.core.identity.SameEnsembleDecision;
-import io.arkeeper.core.identity.SameEnsembleDecision.Start;
+import io.arkeeper.core.start.Restarting;
+import io.arkeeper.core.start.Starting;
 import io.arkeeper.member.common.Loop;
+import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.record.FirstElection;
@@ -26,6 +25,7 @@ import io.arkeeper.member.status.MemberContext;
 import io.arkeeper.member.status.MemberState;
 import io.arkeeper.member.status.MemberStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -50,7 +50,9 @@ final class ServerWatch implements AutoCloseable {
 
     private final MemberIdentity self;
     private final EmbeddedServer server;
+    private final boolean isAlone;
     private final VolumeGauge gauge;
+    private final Supplier<Optional<EnsembleConfig>> proposed;
     private final EnsembleIdRecorder recorder;
     private final FirstElection firstElection;
     private final CurrentStatus status;
@@ -67,19 +69,21 @@ final class ServerWatch implements AutoCloseable {
 
     /**
      * @param adopting what the member does while it takes over an old ensemble
-     * @param whenForeign is told why the member must stop electing: the others belong to another ensemble
+     * @param whenForeign is told why the member must stop electing: its next start would decide otherwise
      */
     ServerWatch(
             MemberContext context,
             EmbeddedServer server,
-            VolumeGauge gauge,
+            MemberDisk disk,
             EnsembleIdRecorder recorder,
             FirstElection firstElection,
             Supplier<Optional<Obstacle>> adopting,
             Consumer<String> whenForeign) {
         this.self = context.self();
         this.server = server;
-        this.gauge = gauge;
+        this.isAlone = context.settings().isAlone();
+        this.gauge = disk.gauge();
+        this.proposed = disk.configs()::proposed;
         this.recorder = recorder;
         this.firstElection = firstElection;
         this.status = context.status();
@@ -121,7 +125,9 @@ final class ServerWatch implements AutoCloseable {
         } else if (serving) {
             status.enter(MemberState.RUNNING, sentence(view.get()) + difference(view.get()));
         } else {
-            status.enter(MemberState.RUNNING, firstElection.obstacle().orElse(outlook));
+            status.enter(
+                    MemberState.RUNNING,
+                    firstElection.obstacle(view.get().config()).orElse(outlook));
         }
         status.update(now -> now.observing(view, System.nanoTime()));
     }
@@ -167,14 +173,14 @@ final class ServerWatch implements AutoCloseable {
         EnsembleConfig config = now.config().orElseGet(() -> topology.get().initialConfig());
         DiskContent content = now.content().orElse(DiskContent.EMPTY);
         DiskFinding own = DiskFinding.NOTHING.holding(content, config, now.ensemble());
-        SortedMap<MemberId, PeerStatement> peers = questions.ask(Forming.concerned(own, topology.get()));
+        SortedMap<MemberId, PeerStatement> peers =
+                questions.ask(isAlone ? List.of() : Starting.alwaysAsked(own, topology.get()));
         outlook = StoredNames.obstacle(config, topology.get(), self)
-                .orElseGet(() -> ElectionOutlook.explain(config, self.id(), content, peers));
-        if (content == DiskContent.DATA && !serving) {
-            SameEnsembleDecision decision = SameEnsembleCheck.judge(self, own, peers);
-            if (!(decision instanceof Start)) {
-                whenForeign.accept(decision.reason());
-            }
+                .orElseGet(() -> ElectionOutlook.explain(config, proposed.get(), self.id(), content, peers));
+        if (server.view()
+                .filter(view -> !view.serving() && view.config().equals(config))
+                .isPresent()) {
+            Restarting.reason(self, own, peers).ifPresent(whenForeign);
         }
     }
 

@@ -160,6 +160,9 @@ public final class InitialConfiguration {
     private ServerConfig join(DiskFinding found, Join join) {
         EnsembleConfig config = join.config().newest();
         DiskContent content = disk.survey().hasDatabase() ? DiskContent.DATA : DiskContent.AWAITING_SYNC;
+        if (content == DiskContent.AWAITING_SYNC) {
+            disk.entry().forgetConfigsAfter(config);
+        }
         disk.entry().beginJoining(self, join.config().first(), join.ensemble());
         tell(found.holding(content, config, join.ensemble()));
         LOG.info(

@@ -127,7 +127,8 @@ final class MemberDisks {
                             disk.recoverable(),
                             disk.readError()),
                     false,
-                    self.cause().equals(Optional.of(Cause.BEHIND_RECORD)));
+                    self.cause().equals(Optional.of(Cause.BEHIND_RECORD)),
+                    MemberReport.config(Tree.of("disk", fields).tree("proposed").asMap()));
         } catch (IOException | UnusableContent | InvalidSetting e) {
             return new Silent("its report about its disk cannot be read: " + e.getMessage());
         }

@@ -16,7 +16,7 @@ public interface ForeignEnsembles {
     /** Whether a configuration names no member of this ensemble. */
     boolean isForeign(EnsembleConfig config);
 
-    /** Whether only members of other ensembles know the configuration with this version. */
+    /** Whether the configuration with this version is known only to members that may have it from another ensemble. */
     boolean isForeignConfig(long version);
 
     /** Whether a member of another ensemble answers at the address of the expected member. */

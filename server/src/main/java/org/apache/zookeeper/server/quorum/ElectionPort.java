@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
+import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.member.server.admission.ConnectionFilter;
 import io.arkeeper.member.server.admission.Notifications;
 import io.arkeeper.member.server.election.ElectionCalls;
@@ -97,11 +98,22 @@ final class ElectionPort extends QuorumCnxManager {
         if (message == null || !peer.parts.admission().admitsVote(message.buffer)) {
             return null; // as if the time had passed
         }
+        if (bringsForeignConfig(message)) {
+            return null; // ZooKeeper would take it, or else begin a new election at each such message
+        }
         if (!peer.isRunning() || peer.awaitsItsDisk()) {
             return null; // the answer would be that this server leads or follows, which it has just stopped doing
         }
         peer.parts.quorumWait().hear(message.sid, Notifications.vote(message.buffer));
         return message;
+    }
+
+    private boolean bringsForeignConfig(Message message) {
+        return Notifications.config(message.buffer)
+                .map(EnsembleConfig::version)
+                .filter(version -> version > peer.getQuorumVerifier().getVersion())
+                .filter(peer.parts.options().foreign()::isForeignConfig)
+                .isPresent();
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.election.Progress;
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.server.election.ServerNames;
@@ -174,13 +175,8 @@ public class GuardedPeer extends QuorumPeer {
         return (GuardedTxnSnapLog) getTxnFactory();
     }
 
-    /** A configuration without a transaction comes from another server's notification, and may be another ensemble's. */
     @Override
     public boolean processReconfig(QuorumVerifier next, Long suggestedLeaderId, Long zxid, boolean restartLE) {
-        boolean fromNotification = zxid == null && !restartLE;
-        if (fromNotification && parts.options().foreign().isForeignConfig(next.getVersion())) {
-            return false;
-        }
         if (getCurrentVote() != null) { // ZooKeeper would leave a leader whose address has changed
             ServerNames.adoptAddresses(
                     getQuorumVerifier(), next, getCurrentVote().getId());
@@ -249,9 +245,12 @@ public class GuardedPeer extends QuorumPeer {
         }
     }
 
-    /** A leader proposes an epoch above each one that it or a follower of its quorum has accepted. */
-    private void acceptUsedEpoch() throws IOException {
-        long used = parts.options().votes().usedEpoch().orElse(0L);
+    /**
+     * A leader proposes an epoch above each one that it or a follower of its quorum has accepted. A volume that went back
+     * in time may know neither the record's epoch nor that of its configuration, whose successor needs a higher zxid.
+     */
+    private void acceptUsedEpoch(long ofConfig) throws IOException {
+        long used = Math.max(ofConfig, parts.options().votes().usedEpoch().orElse(0L));
         if (used > Math.max(0, getAcceptedEpoch())) {
             setAcceptedEpoch(used);
         }
@@ -259,7 +258,7 @@ public class GuardedPeer extends QuorumPeer {
 
     @Override
     protected Leader makeLeader(FileTxnSnapLog files) throws IOException {
-        acceptUsedEpoch();
+        acceptUsedEpoch(Zxid.epoch(getQuorumVerifier().getVersion()));
         makingLeader = true;
         try {
             return parts.tls().opening(() -> new GuardedLeader(this, new GuardedLeaderServer(files, this)));
@@ -284,7 +283,7 @@ public class GuardedPeer extends QuorumPeer {
 
     @Override
     protected Follower makeFollower(FileTxnSnapLog files) throws IOException {
-        acceptUsedEpoch();
+        acceptUsedEpoch(0);
         return new GuardedFollower(this, files);
     }
 

@@ -24,6 +24,8 @@ import org.apache.zookeeper.server.quorum.auth.NullQuorumAuthLearner;
 import org.apache.zookeeper.server.quorum.auth.QuorumAuthLearner;
 import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which messages on the election port reach the election. */
 final class ElectionPortTest {
@@ -32,6 +34,7 @@ final class ElectionPortTest {
     private static final String SERVERS = "server.1=127.0.0.1:2888:3888:participant\nversion=0";
 
     private boolean running = true;
+    private long foreign = -1;
 
     /** A server that looks for a leader must not hear from a stopping one that it leads. */
     @Test
@@ -44,6 +47,18 @@ final class ElectionPortTest {
         running = false;
         port.addToRecvQueue(new Message(notification(), 2));
         assertThat(port.pollRecvQueue(0, TimeUnit.MILLISECONDS)).isNull();
+    }
+
+    /** ZooKeeper would take that configuration, or begin a new election at each such vote. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void aVoteWithANewerConfigurationOfAnotherEnsembleIsDropped(long foreignVersion, boolean arrives) throws Exception {
+        foreign = foreignVersion;
+        QuorumCnxManager port = peer().createCnxnManager();
+
+        port.addToRecvQueue(new Message(notification(SERVERS.replace("version=0", "version=1")), 2));
+
+        assertThat(port.pollRecvQueue(0, TimeUnit.MILLISECONDS) != null).isEqualTo(arrives);
     }
 
     /** The first call hangs in its login, as one to a deleted pod hangs before it is connected. */
@@ -108,7 +123,11 @@ final class ElectionPortTest {
     }
 
     private static ByteBuffer notification() throws IOException {
-        ByteBuffer framed = ByteBuffer.wrap(PeerMessages.notification(SERVERS));
+        return notification(SERVERS);
+    }
+
+    private static ByteBuffer notification(String config) throws IOException {
+        ByteBuffer framed = ByteBuffer.wrap(PeerMessages.notification(config));
         byte[] message = new byte[framed.getInt()];
         framed.get(message);
         return ByteBuffer.wrap(message);
@@ -128,7 +147,12 @@ final class ElectionPortTest {
     private final class Peer extends GuardedPeer {
 
         private Peer() throws SaslException {
-            super(TestPeers.options(new NoForeignEnsembles()));
+            super(TestPeers.options(new NoForeignEnsembles() {
+                @Override
+                public boolean isForeignConfig(long version) {
+                    return version == foreign;
+                }
+            }));
         }
 
         @Override

@@ -2,7 +2,6 @@ package org.apache.zookeeper.server.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.member.server.admission.ForeignEnsembles;
 import io.arkeeper.member.server.election.Voters;
 import io.arkeeper.member.testing.NoForeignEnsembles;
 import io.arkeeper.member.testing.TestPeers;
@@ -42,12 +41,8 @@ final class GuardedPeerTest {
     }
 
     static GuardedPeer peer() throws SaslException {
-        return peer(new NoForeignEnsembles());
-    }
-
-    private static GuardedPeer peer(ForeignEnsembles foreign) throws SaslException {
         QuorumPeerConfig.setReconfigEnabled(true);
-        GuardedPeer peer = new GuardedPeer(TestPeers.options(foreign));
+        GuardedPeer peer = new GuardedPeer(TestPeers.options(new NoForeignEnsembles()));
         peer.setMyid(1);
         return peer;
     }
@@ -111,13 +106,6 @@ final class GuardedPeerTest {
     }
 
     @Test
-    void aConfigurationOfAnotherEnsembleIsNotAdopted() throws Exception {
-        assertThat(versionAfterHearingOfVersionOne(peer())).isEqualTo(1);
-        assertThat(versionAfterHearingOfVersionOne(peer(new ForeignConfig(1)))).isZero();
-        assertThat(versionAfterHearingOfVersionOne(peer(new ForeignConfig(2)))).isEqualTo(1);
-    }
-
-    @Test
     void aQuorumNeedsBothConfigurationsWhileOneIsProposed() throws Exception {
         GuardedPeer peer = peer();
         Voters voters = peer.parts.rules().voters();
@@ -134,25 +122,5 @@ final class GuardedPeerTest {
 
         peer.setQuorumVerifier(next, false);
         assertThat(servers).extracting(voters::areQuorum).containsExactly(false, true, true);
-    }
-
-    private static long versionAfterHearingOfVersionOne(GuardedPeer peer) throws UnknownHostException {
-        peer.setQuorumVerifier(config(0, resolved("zk-0", QUORUM_PORT, 1), resolved("zk-0", 3888, 1)), false);
-        peer.processReconfig(config(1, resolved("zk-0", QUORUM_PORT, 1), resolved("zk-0", 3888, 1)), null, null, false);
-        return peer.getQuorumVerifier().getVersion();
-    }
-
-    private static final class ForeignConfig extends NoForeignEnsembles {
-
-        private final long foreign;
-
-        ForeignConfig(long version) {
-            this.foreign = version;
-        }
-
-        @Override
-        public boolean isForeignConfig(long version) {
-            return version == foreign;
-        }
     }
 }

@@ -668,8 +668,9 @@ serviceAccount:
 
 rbac:
   # -- Whether members may read the release's StatefulSets, to know how many members are wanted, and the Service of
-  # `peersService`. Only then is a token mounted. Without it, members read the number from the ConfigMap, up to a minute
-  # late, and do not notice kubectl scale.
+  # `peersService`, and may read and patch the ConfigMap RELEASE-zookeeper-record. Only then is a token mounted. Without it,
+  # members read the number from their settings, up to a minute late, do not notice kubectl scale, and keep no record that
+  # reveals a volume from an older snapshot.
   create: true
   # -- Whether members may also create Events in their namespace. They then report there, as in their logs, each member that
   # gets or gives up a vote, each repair, and the expiry of their certificate. A change restarts the members one at a time.

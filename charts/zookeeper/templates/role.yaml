@@ -18,6 +18,15 @@ rules:
       - {{ printf "%s-observer" (include "arkeeper.fullname" .) | quote }}
     verbs:
       - get
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    resourceNames:
+      - {{ include "zookeeper.recordName" . | quote }}
+    verbs:
+      - get
+      - patch
   {{- if .Values.peersService.enabled }}
   {{- /* After a reinstall, DNS caches may have this Service's former cluster IP. */}}
   - apiGroups:

@@ -4,7 +4,7 @@ An extra object that the release has already. Helm would apply both, and the lat
 {{- define "zookeeper.problems.extraObjects" -}}
 {{- $filesByKind := dict
       "Certificate" "certificate"
-      "ConfigMap" "configmap dashboard"
+      "ConfigMap" "configmap configmap-record dashboard"
       "NetworkPolicy" "networkpolicy"
       "Pod" "tests/write-and-read"
       "PodDisruptionBudget" "poddisruptionbudget poddisruptionbudget-observer"

@@ -52,6 +52,15 @@ Usage: name: {{ include "zookeeper.peersName" . }}
 {{- end -}}
 
 {{/*
+Name of the ConfigMap that the leader writes. Members derive it from the name of the voters' StatefulSet.
+Usage: name: {{ include "zookeeper.recordName" . }}
+  release myzk→myzk-zookeeper-record
+*/}}
+{{- define "zookeeper.recordName" -}}
+{{- include "arkeeper.fullname" . }}-record
+{{- end -}}
+
+{{/*
 Name of the service account that the pods run as; empty for the namespace's default.
 Usage: serviceAccountName: {{ include "arkeeper.serviceAccountName" . }}
   nothing set→myzk-zookeeper, name=a→a, create=false→empty, {create: false, name: a}→a

@@ -24,8 +24,17 @@ rules:
   - apiGroups:
       - ""
     resources:
+      - configmaps
+    resourceNames:
+      - "myzk-zookeeper-record"
+    verbs:
+      - get
+      - patch
+  - apiGroups:
+      - ""
+    resources:
       - services
     resourceNames:
-      - myzk-zookeeper-peers
+      - "myzk-zookeeper-peers"
     verbs:
       - get

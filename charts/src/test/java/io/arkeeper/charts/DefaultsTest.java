@@ -34,6 +34,7 @@ class DefaultsTest {
                         "Service/myzk-zookeeper-peers",
                         "PodDisruptionBudget/myzk-zookeeper",
                         "ConfigMap/myzk-zookeeper",
+                        "ConfigMap/myzk-zookeeper-record",
                         "ServiceAccount/myzk-zookeeper",
                         "Role/myzk-zookeeper",
                         "RoleBinding/myzk-zookeeper",

@@ -31,6 +31,7 @@ record Example(String value, String before, String values, List<String> differen
     static final String HEADLESS_SERVICE = "Service/myzk-zookeeper-headless ";
     static final String PEERS_SERVICE = "Service/myzk-zookeeper-peers ";
     static final String BUDGET = "PodDisruptionBudget/myzk-zookeeper ";
+    static final String RECORD = "ConfigMap/myzk-zookeeper-record ";
     static final String CONFIG = "ConfigMap/myzk-zookeeper ";
     static final String TEST = "Pod/myzk-zookeeper-test ";
 

@@ -130,6 +130,8 @@ class LeastPrivilegeTest {
                 } else if (its.getAsJsonArray("resources").toString().equals("[\"services\"]")) {
                     assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"get\"]");
                     assertThat(its.getAsJsonArray("resourceNames").toString()).isEqualTo("[\"myzk-zookeeper-peers\"]");
+                } else if (its.getAsJsonArray("resources").toString().equals("[\"configmaps\"]")) {
+                    assertThat(its.getAsJsonArray("resourceNames").toString()).isEqualTo("[\"myzk-zookeeper-record\"]");
                 } else {
                     assertThat(its.getAsJsonArray("resources").toString()).isEqualTo("[\"statefulsets\"]");
                     assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"get\"]");

@@ -37,6 +37,7 @@ class NamesTest {
                         "Service/" + name + "-peers",
                         "PodDisruptionBudget/" + name,
                         "ConfigMap/" + name,
+                        "ConfigMap/" + name + "-record",
                         "ServiceAccount/" + name,
                         "Role/" + name,
                         "RoleBinding/" + name,
@@ -79,7 +80,7 @@ class NamesTest {
     void nameTooLongForObservers_isRefusedOnlyWhereThereAreAny() throws Exception {
         String release = "a".repeat(34);
 
-        assertThat(HELM.render(MYZK.named(release)).objects()).hasSize(10);
+        assertThat(HELM.render(MYZK.named(release)).objects()).hasSize(11);
         assertThat(Refusal.problems(HELM, MYZK.named(release).with("observers: 1")))
                 .containsExactly(
                         "the observers' StatefulSet's name " + release

@@ -31,7 +31,11 @@ final class PodValues {
                                         "ServiceAccount",
                                         "StatefulSet")
                                 .map(kind -> kind + "/myzk-zookeeper "),
-                        Stream.of(Example.HEADLESS_SERVICE, Example.PEERS_SERVICE, STATEFUL_SET + "spec.template."))
+                        Stream.of(
+                                Example.RECORD,
+                                Example.HEADLESS_SERVICE,
+                                Example.PEERS_SERVICE,
+                                STATEFUL_SET + "spec.template."))
                 .map(object -> object + "metadata.labels.app: zookeeper -> arkeeper");
         Stream<String> others = Stream.of(
                 Example.CLIENT_SERVICE + "spec.selector.app: zookeeper -> absent",

@@ -36,7 +36,7 @@ class SelectorsTest {
                 rendered.at("StatefulSet/myzk-zookeeper", "spec", "volumeClaimTemplates", "0", "metadata", "labels"));
 
         assertThat(labels)
-                .hasSize(13)
+                .hasSize(14)
                 .allMatch(found -> found.getAsJsonObject().get("app").equals(new JsonPrimitive("zookeeper")));
     }
 

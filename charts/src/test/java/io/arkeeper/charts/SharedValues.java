@@ -18,6 +18,7 @@ final class SharedValues {
     private static final String[] OBJECTS = {
         BUDGET,
         CONFIG,
+        Example.RECORD,
         CLIENT_SERVICE,
         HEADLESS_SERVICE,
         PEERS_SERVICE,

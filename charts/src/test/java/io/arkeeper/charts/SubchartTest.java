@@ -38,7 +38,7 @@ class SubchartTest {
         assertThat(HELM.render(MYZK.with("nameOverride: quorum")).differencesTo(HELM.render(parent)))
                 .allMatch(difference -> difference.endsWith(" metadata.labels[helm.sh/chart]: zookeeper-"
                         + Checkout.version() + " -> quorum-" + Checkout.version()))
-                .hasSize(9);
+                .hasSize(10);
     }
 
     @Test

@@ -63,6 +63,10 @@ final class HandoverIT {
             namespace.install(RELEASE, SMALL, "antiAffinity: soft");
             Map<String, String> pods = namespace.pods(RELEASE);
 
+            // The leader overwrites its own key, so only another one shows that an upgrade keeps the data.
+            String record = "configmap/myzk-zookeeper-record";
+            namespace.kubectl("patch", record, "--type=merge", "-p", "{\"data\":{\"other\":\"kept\"}}");
+
             Program.Ended same = succeed(namespace, "install", "-f", values.toString());
             assertThat(same.output()).contains("is installed in", "nothing to change");
             assertThat(namespace.pods(RELEASE)).isEqualTo(pods);
@@ -74,6 +78,7 @@ final class HandoverIT {
             namespace.upgrade(RELEASE, SMALL, "antiAffinity: soft", "logLevel: WARN");
             assertThat(namespace.field("configmap/myzk-zookeeper", ".data.member\\.properties"))
                     .contains("logLevel=WARN");
+            assertThat(namespace.field(record, ".data.other")).isEqualTo("kept");
             assertThat(cluster.helm("", "history", RELEASE, "-n", namespace.name(), "-o", "json"))
                     .contains("\"revision\":3")
                     .doesNotContain("failed");

@@ -14,6 +14,7 @@ import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
 import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.cli.testing.HelmSecret;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.TreeSize;
 import java.io.File;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +75,25 @@ final class UpgradeCommandIT {
     @Test
     void whatTheChartMadeIsNoChange() {
         assertThat(run("upgrade --dry-run")).isEqualTo(shown("nothing changes"));
+    }
+
+    @Test
+    void whatTheLeaderRecordsIsNoChange_evenDuringPlanning() {
+        String path = "/api/v1/namespaces/prod/configmaps/myzk-zookeeper-record";
+        Map<String, Object> record = cluster.get(path).orElseThrow().asMap();
+        Consumer<String> write = text -> {
+            record.put("data", Map.of("record", text));
+            cluster.put(path, JsonText.withNulls(record));
+        };
+        write.accept("first");
+        cluster.meanwhile("/configmaps/myzk-zookeeper-record", 1, () -> write.accept("second"));
+
+        assertThat(run("upgrade --dry-run")).isEqualTo(shown("nothing changes"));
+        assertThat(run("upgrade --dry-run --set commonLabels.team=a").out())
+                .contains("ConfigMap/myzk-zookeeper-record")
+                .doesNotContain("edited by hand", "data.record");
+        assertThat(run("doctor").out()).doesNotContain("myzk-zookeeper-record");
+        assertThat(cluster.get(path).orElseThrow().textsByKey("data")).isEqualTo(Map.of("record", "second"));
     }
 
     @Test

@@ -1,0 +1,13 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: "myzk-zookeeper-record"
+  namespace: "default"
+  labels:
+    app: zookeeper
+    app.kubernetes.io/name: "zookeeper"
+    app.kubernetes.io/instance: "myzk"
+    app.kubernetes.io/component: server
+    app.kubernetes.io/version: "3.10.0-0.7.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: zookeeper-0.7.0

@@ -24,8 +24,8 @@ final class ZooKeeperFiles {
     private static final String SHARED = "zkEnv.sh";
 
     /**
-     * This image's, which are also Confluent's, then the official image's and Bitnami's. Docker gives a new volume the mode
-     * of the folder that it covers, and the container may run as any user.
+     * This image's, which are also Confluent's, then the official image's, Bitnami's and wurstmeister's. Docker gives a new
+     * volume the mode of the folder that it covers, and the container may run as any user.
      */
     private static final List<String> DATA_FOLDERS = List.of(
             "var/lib/zookeeper",
@@ -35,7 +35,8 @@ final class ZooKeeperFiles {
             "datalog",
             "bitnami",
             "bitnami/zookeeper",
-            "bitnami/zookeeper/data");
+            "bitnami/zookeeper/data",
+            "opt/zookeeper-3.4.13/data");
 
     private final MemberDistribution distribution;
 

@@ -129,12 +129,16 @@ final class DockerIT {
     }
 
     @Test
-    void anEmptyMountOfWurstmeistersImageGetsAWarning() {
-        run("docker run -d --name zookeeper -v old:/opt/zookeeper-3.4.13/data arkeeper");
+    void aNewVolumeAtThePathOfWurstmeistersImageKeepsTheData() {
+        String start = "docker run -d --name zookeeper -v old:/opt/zookeeper-3.4.13/data arkeeper";
+        run(start);
+        docker.awaitHealthy("zookeeper");
+        run("docker exec zookeeper zkCli.sh create /a kept");
+
+        run("docker rm -fv zookeeper; " + start);
 
         docker.awaitHealthy("zookeeper");
-        assertThat(run("docker logs zookeeper"))
-                .contains(EMPTY, "the volume at /opt/zookeeper-3.4.13/data is not used");
+        assertThat(run("docker exec zookeeper zkCli.sh get /a")).contains("\nkept\n");
     }
 
     @Test

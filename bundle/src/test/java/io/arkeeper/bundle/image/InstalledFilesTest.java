@@ -59,7 +59,8 @@ class InstalledFilesTest {
                 .containsEntry("usr/share/zookeeper/zookeeper-3.9.5.jar", "-> /opt/zookeeper/lib/zookeeper-3.9.5.jar")
                 .containsEntry("usr/share/zookeeper/jline.jar", "-> /opt/zookeeper/lib/jline.jar")
                 .containsEntry("opt/zookeeper-3.9.5/lib/zookeeper-3.9.5.jar", "zookeeper")
-                .containsEntry("var/lib/zookeeper", "1777 of 1000");
+                .containsEntry("var/lib/zookeeper", "1777 of 1000")
+                .containsEntry("opt/zookeeper-3.4.13/data", "1777 of 1000");
     }
 
     @Test

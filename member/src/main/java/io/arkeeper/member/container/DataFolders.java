@@ -13,8 +13,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +36,7 @@ final class DataFolders {
 
     private final Path root;
     private final Mounts mounts;
+    private final Optional<Path> namedData;
     private final Optional<Path> namedLogs;
     private final List<Layout> layouts = new ArrayList<>();
 
@@ -41,6 +44,7 @@ final class DataFolders {
     DataFolders(Path root, Mounts mounts, Optional<Path> namedData, Optional<Path> namedLogs) {
         this.root = root;
         this.mounts = mounts;
+        this.namedData = namedData;
         this.namedLogs = namedLogs;
         Layout official = Layout.OFFICIAL_IMAGE.below(root);
         namedData.ifPresent(data -> layouts.add(new Layout(data, official.logs())));
@@ -61,10 +65,7 @@ final class DataFolders {
     }
 
     private Choice find() throws IOException {
-        List<Path> usual = Stream.concat(
-                        layouts.stream().flatMap(layout -> Stream.of(layout.data(), layout.logs())), namedLogs.stream())
-                .distinct()
-                .toList();
+        List<Path> usual = usualFolders();
         Optional<Path> snapshots = only(FileKind.SNAPSHOT, usual);
         Optional<Path> logs = only(FileKind.LOG, usual);
         List<Path> unused = elsewhere(usual);
@@ -73,7 +74,8 @@ final class DataFolders {
                             + " ZOO_DATA_DIR and that of the logs in ZOO_DATA_LOG_DIR, or remove that mount")
                     .formatted(unused.getFirst()));
         }
-        Path data = snapshots.or(() -> logs.map(this::dataBeside)).orElseGet(this::newData);
+        Optional<Path> found = snapshots.or(() -> logs.map(this::dataBeside));
+        Path data = found.isPresent() ? found.get() : newData();
         if (logs.isPresent() && !logFolders(data).contains(logs.get()) && !isSame(data, logs.get())) {
             throw refusal(("%s holds snapshots and %s transaction logs, which no image uses together; if they belong"
                             + " together, set ZOO_DATA_LOG_DIR=%2$s, otherwise remove one of the mounts")
@@ -89,6 +91,20 @@ final class DataFolders {
         Path logFolder = logs.orElseGet(() -> newLogs(data));
         return new Choice(
                 data, isSame(data, logFolder) ? data : logFolder, unused, snapshots.isEmpty() && logs.isEmpty());
+    }
+
+    /** The folders of the images and the variables. Without a snapshot in them, also a volume that {@link #newData} has chosen. */
+    private List<Path> usualFolders() throws IOException {
+        List<Path> usual = Stream.concat(
+                        layouts.stream().flatMap(layout -> Stream.of(layout.data(), layout.logs())), namedLogs.stream())
+                .distinct()
+                .toList();
+        if (only(FileKind.SNAPSHOT, usual).isPresent()) {
+            return usual;
+        }
+        Stream<Path> own = mounts.forData().stream()
+                .filter(volume -> Files.isDirectory(volume.resolve(DatabaseLocator.OWN_FOLDER)));
+        return Stream.concat(usual.stream(), own).distinct().toList();
     }
 
     /** The volumes that were mounted for data, but get none. */
@@ -172,12 +188,47 @@ final class DataFolders {
                 .toList();
     }
 
-    private Path newData() {
-        return layouts.stream()
+    /** The folder that a variable names or that this server has used, or else one on the user's only volume for data. */
+    private Path newData() throws IOException {
+        Path usual = layouts.stream()
                 .map(Layout::data)
                 .filter(this::mayGetNewData)
                 .findFirst()
                 .orElse(layouts.getLast().data());
+        if (namedData.filter(this::mayGetNewData).isPresent() || isUsed(Optional.of(usual))) {
+            return usual;
+        }
+        List<Path> folders = new ArrayList<>();
+        for (Path volume : volumesForNewData()) {
+            Path folder = dataFolderOn(volume);
+            if (folders.isEmpty() || !(folder.equals(folders.getFirst()) || isSame(folder, folders.getFirst()))) {
+                folders.add(folder);
+            }
+        }
+        if (folders.size() > 1) {
+            throw refusal(("found no data, and several volumes for them, expected one; set ZOO_DATA_DIR to %s,"
+                            + " or remove the other mounts")
+                    .formatted(folders.stream().map(Path::toString).collect(Collectors.joining(" or "))));
+        }
+        return folders.isEmpty() ? usual : folders.getFirst();
+    }
+
+    /** A volume for logs gets the snapshots too if there is no other. */
+    private List<Path> volumesForNewData() {
+        List<Path> others = mounts.forNewData().stream()
+                .filter(volume -> !volume.endsWith("datalog")
+                        && !volume.endsWith("log")
+                        && !namedLogs.equals(Optional.of(volume)))
+                .toList();
+        return others.isEmpty() ? mounts.forNewData() : others;
+    }
+
+    private Path dataFolderOn(Path volume) {
+        return layouts.stream()
+                .map(Layout::data)
+                .filter(data -> data.startsWith(volume) && isOnUsersVolume(data))
+                .findFirst()
+                .orElse(volume);
     }
 
     /** Beside the snapshots unless they have a volume, so that a new container does not lose one half of the data. */
@@ -204,8 +255,13 @@ final class DataFolders {
                 || (folder.startsWith(layouts.getLast().data().getParent()) && isOnVolume(folder));
     }
 
+    /** By the innermost mount, because an anonymous volume may cover a folder of the user's. */
     private boolean isOnUsersVolume(Path folder) {
-        return mounts.chosen().stream().anyMatch(folder::startsWith);
+        return mounts.all().stream()
+                .filter(folder::startsWith)
+                .max(Comparator.comparingInt(Path::getNameCount))
+                .filter(mounts.chosen()::contains)
+                .isPresent();
     }
 
     private boolean isOnVolume(Path folder) {

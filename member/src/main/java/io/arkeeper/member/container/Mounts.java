@@ -8,13 +8,16 @@ import java.util.regex.Pattern;
 /**
  * The mount points of a container's volumes.
  *
- * @param chosen without the anonymous volumes that the runtime adds because the image declares them
+ * @param chosen without the anonymous volumes at the paths that this image or Confluent's declares
  * @param forData those of the chosen ones at which some image keeps ZooKeeper's data
+ * @param forNewData those of them that are certainly the user's: a runtime that hides the sources seems to have a chosen
+ *     volume at each path that this image declares
  */
-record Mounts(List<Path> all, List<Path> chosen, List<Path> forData) {
+record Mounts(List<Path> all, List<Path> chosen, List<Path> forData, List<Path> forNewData) {
 
     private static final Pattern SYSTEM = Pattern.compile("/|/(proc|sys|dev)(/.*)?");
     private static final List<String> DECLARED = List.of("/data", "/datalog", "/var/lib/zookeeper");
+    private static final List<String> OF_CONFLUENT = List.of("/var/lib/zookeeper/data", "/var/lib/zookeeper/log");
 
     /** The source of an anonymous volume has a random name: as Docker makes it, then as containerd and CRI-O do. */
     private static final Pattern ANONYMOUS = Pattern.compile(".*/([0-9a-f]{64}/_data|(volumes|mounts)/[0-9a-f]{64})");
@@ -44,7 +47,8 @@ record Mounts(List<Path> all, List<Path> chosen, List<Path> forData) {
             if (DECLARED.contains(point) && line.contains(" - tmpfs ")) {
                 inMemory.add(path);
             }
-            if (!DECLARED.contains(point) || !ANONYMOUS.matcher(fields[3]).matches()) {
+            if (!(DECLARED.contains(point) || OF_CONFLUENT.contains(point))
+                    || !ANONYMOUS.matcher(fields[3]).matches()) {
                 chosen.add(path);
                 if (FOR_DATA.matcher(point).matches()) {
                     forData.add(path);
@@ -55,6 +59,12 @@ record Mounts(List<Path> all, List<Path> chosen, List<Path> forData) {
             chosen.removeAll(inMemory);
             forData.removeAll(inMemory);
         }
-        return new Mounts(List.copyOf(all), List.copyOf(chosen), List.copyOf(forData));
+        List<Path> declared =
+                DECLARED.stream().map(point -> root.resolve(point.substring(1))).toList();
+        List<Path> forNewData = new ArrayList<>(forData);
+        if (forData.containsAll(declared)) {
+            forNewData.removeAll(declared);
+        }
+        return new Mounts(List.copyOf(all), List.copyOf(chosen), List.copyOf(forData), List.copyOf(forNewData));
     }
 }

@@ -50,8 +50,11 @@ final class LoneContainerTest {
     private MemberSettings prepare(String mounts, String files, String variables) throws IOException {
         write(
                 "proc/self/mountinfo",
-                Stream.concat(Stream.of("/", "/dev/shm", "/var/lib/zookeeper"), words(mounts))
-                        .map(point -> "36 35 98:0 /source " + point + " rw - ext4 /dev/root rw\n")
+                Stream.concat(
+                                Stream.of(
+                                        "/ /", "/ /dev/shm", "/%s/_data /var/lib/zookeeper".formatted("0".repeat(64))),
+                                words(mounts).map(point -> "/source " + point))
+                        .map(mount -> "36 35 98:0 " + mount + " rw - ext4 /dev/root rw\n")
                         .collect(Collectors.joining()));
         for (String file : words(files).toList()) {
             write(file.replace("V", "version-2"), "");
@@ -90,7 +93,7 @@ final class LoneContainerTest {
                                |                                          | ZOO_DATA_DIR=/layer      | var/lib/zookeeper/data | var/lib/zookeeper/data
             /bitnami           |                                          |                          | bitnami/zookeeper/data | bitnami/zookeeper/data
             /z                 |                    | ZOO_DATA_DIR=/z/d/ ZOO_DATA_LOG_DIR=/z/l       | z/d                    | z/l
-            /var/lib/zookeeper/log |                                      |                          | var/lib/zookeeper/data | var/lib/zookeeper/log
+            /var/lib/zookeeper/data /var/lib/zookeeper/log |              |                          | var/lib/zookeeper/data | var/lib/zookeeper/log
             /data /datalog     | data/V/snapshot.0 datalog/V/log.1        |                          | data                   | datalog
             /data /datalog     | data/V/snapshot.0 data/V/log.1           |                          | data                   | data
             /data /datalog     | data/V/other datalog/V/log.1             |                          | data                   | datalog

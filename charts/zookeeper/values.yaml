@@ -107,7 +107,8 @@ claimSelector: {}
 ephemeral: false
 
 # -- Whether a new ensemble may start empty although the release has claims or a StatefulSet of another chart. Otherwise
-# the chart refuses that, so that a swapped dependency does not leave its data behind. It deletes nothing.
+# Helm refuses that, or the members wait, so that a swapped chart does not leave its data behind. It deletes nothing, and
+# takes the members' permission to read claims away.
 startEmpty: false
 
 # -- For volumes that were restored under another namespace, name or cluster domain, as by Velero or from snapshots: the
@@ -668,9 +669,9 @@ serviceAccount:
 
 rbac:
   # -- Whether members may read the release's StatefulSets, to know how many members are wanted, and the Service of
-  # `peersService`, and may read and patch the ConfigMap RELEASE-zookeeper-record. Only then is a token mounted. Without it,
-  # members read the number from their settings, up to a minute late, do not notice kubectl scale, and keep no record that
-  # reveals a volume from an older snapshot.
+  # `peersService`, may look for the claims of another chart, and may read and patch the ConfigMap RELEASE-zookeeper-record.
+  # Only then is a token mounted. Without it, members read the number from their settings, up to a minute late, do not notice
+  # kubectl scale or such claims, and keep no record that reveals a volume from an older snapshot.
   create: true
   # -- Whether members may also create Events in their namespace. They then report there, as in their logs, each member that
   # gets or gives up a vote, each repair, and the expiry of their certificate. A change restarts the members one at a time.

@@ -27,6 +27,12 @@ data:
   {{- if .Values.adopt }}
   adopt: "true"
   {{- end }}
+  {{- with include "zookeeper.claimSearch" . | fromJson }}
+  earlier-claims.properties: |
+    {{- range $key, $value := . }}
+    {{ $key }}={{ $value }}
+    {{- end }}
+  {{- end }}
   {{- with include "zookeeper.chroots" . }}
   chroots.properties: |
     {{- . | nindent 4 }}

@@ -27,6 +27,21 @@ rules:
     verbs:
       - get
       - patch
+  {{- with include "zookeeper.claimSearch" . | fromJson }}
+  - apiGroups:
+      - ""
+    resources:
+      - persistentvolumeclaims
+    {{- if not .release }}
+    resourceNames:
+      - {{ .claim | quote }}
+    {{- end }}
+    verbs:
+      - get
+      {{- if .release }}
+      - list
+      {{- end }}
+  {{- end }}
   {{- if .Values.peersService.enabled }}
   {{- /* After a reinstall, DNS caches may have this Service's former cluster IP. */}}
   - apiGroups:

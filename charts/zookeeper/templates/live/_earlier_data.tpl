@@ -4,7 +4,7 @@ of the same name. Helm must be allowed to list claims and StatefulSets for this,
 another chart, or when the upgrade of a parent chart adds the ensemble.
 */}}
 {{- define "zookeeper.problems.earlierData" -}}
-{{- if and (or .translation.isForeign (not .Chart.IsRoot)) (not .Values.startEmpty) -}}
+{{- if and .derived.mayReplace (not .Values.startEmpty) -}}
 {{- $name := include "arkeeper.fullname" . -}}
 {{- $found := include "zookeeper.inCluster" (list . "apps/v1" "StatefulSet" $name) | fromJson -}}
 {{- if or (not $found) $found.metadata.deletionTimestamp -}}
@@ -36,7 +36,7 @@ The release's running StatefulSets of another ZooKeeper chart, each followed by 
 
 {{/*
 The StatefulSets of other charts that have left claims data-SET-ORDINAL, with this ensemble's name or the release's
-labels, separated by spaces. Empty if the members have claims of their own.
+labels, separated by spaces. Empty if the members have claims of their own. The member's class EarlierClaims has the same rules.
 */}}
 {{- define "zookeeper.earlierClaims" -}}
 {{- $name := include "arkeeper.fullname" . -}}

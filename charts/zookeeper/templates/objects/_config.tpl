@@ -48,6 +48,22 @@ Usage: chroots.properties: | {{- include "zookeeper.chroots" . | nindent 4 }}
 {{- end -}}
 
 {{/*
+Where members look for the claims of another chart before they form an ensemble, as JSON; {} with startEmpty. They look
+by the release's labels only where zookeeper.problems.earlierData does, because that needs the permission to list all claims.
+  {claim: data-myzk-zookeeper-0}, as a dependency→{claim: data-myzk-zookeeper-0, release: myzk}
+*/}}
+{{- define "zookeeper.claimSearch" -}}
+{{- $search := dict -}}
+{{- if not .Values.startEmpty -}}
+{{- $_ := set $search "claim" (printf "data-%s-0" (include "arkeeper.fullname" .)) -}}
+{{- if .derived.mayReplace -}}
+{{- $_ := set $search "release" .Release.Name -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $search -}}
+{{- end -}}
+
+{{/*
 Hash of member.properties, exactly as in the ConfigMap, and of krb5.conf if there is one.
 Usage: arkeeper.io/config-checksum: {{ include "zookeeper.configChecksum" . | quote }}
 */}}

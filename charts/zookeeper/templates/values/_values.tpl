@@ -10,6 +10,7 @@ Objects read .Values and .derived, which has what follows from several values or
   common         labels and annotations for all objects
   extraObjects   the objects of that value, after their templates were rendered
   headlessName   another name for the headless Service
+  mayReplace     whether the release may have had another ZooKeeper chart: this is a dependency, or the values are of another chart
   servicePorts   further ports of the client Service, each with the value of the port that it leads to
   portNames      other names for the Services' ports
   stillIgnored   a hash of each value that this release ignores, because the chart that created it did
@@ -22,6 +23,7 @@ Objects read .Values and .derived, which has what follows from several values or
 {{- $_ := set . "derived" (dict "ids" (dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000) "common" dict "servicePorts" dict "portNames" dict "stillIgnored" dict "extraObjects" list) -}}
 {{- $_ := set . "runningSets" dict -}}
 {{- include "zookeeper.translate" . -}}
+{{- $_ := set .derived "mayReplace" (or .translation.isForeign (not .Chart.IsRoot)) -}}
 {{- include "zookeeper.globalImage" . -}}
 {{- $_ := set . "valueProblems" (include "zookeeper.readSection" (dict "schema" $known.schema "values" .Values "defaults" $known.defaults "path" "" "root" .)) -}}
 {{- include "zookeeper.pushedImage" . -}}

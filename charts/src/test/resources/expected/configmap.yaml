@@ -1,12 +1,12 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: myzk-zookeeper
-  namespace: default
+  name: "myzk-zookeeper"
+  namespace: "default"
   labels:
     app: zookeeper
-    app.kubernetes.io/name: zookeeper
-    app.kubernetes.io/instance: myzk
+    app.kubernetes.io/name: "zookeeper"
+    app.kubernetes.io/instance: "myzk"
     app.kubernetes.io/component: server
     app.kubernetes.io/version: "3.10.0-0.7.0"
     app.kubernetes.io/managed-by: Helm
@@ -37,3 +37,5 @@ data:
     logFormat=text
   ensemble.properties: |
     servers=3
+  earlier-claims.properties: |
+    claim=data-myzk-zookeeper-0

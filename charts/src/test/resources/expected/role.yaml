@@ -33,6 +33,14 @@ rules:
   - apiGroups:
       - ""
     resources:
+      - persistentvolumeclaims
+    resourceNames:
+      - "data-myzk-zookeeper-0"
+    verbs:
+      - get
+  - apiGroups:
+      - ""
+    resources:
       - services
     resourceNames:
       - "myzk-zookeeper-peers"

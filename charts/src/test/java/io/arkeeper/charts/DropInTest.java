@@ -98,7 +98,7 @@ class DropInTest {
         Release parent = MYZK.of(ParentChart.withTemplate(directory, definitions.toString()));
 
         assertThat(HELM.render(MYZK.with(StrictFieldsTest.EVERYTHING))
-                        .differencesTo(
+                        .differencesBesidesClaimSearch(
                                 HELM.render(parent.with("zookeeper:\n" + StrictFieldsTest.EVERYTHING.indent(2)))))
                 .isEmpty();
     }

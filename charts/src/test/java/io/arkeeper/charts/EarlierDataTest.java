@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,9 @@ class EarlierDataTest {
 
     private static final Instant NOW = Instant.EPOCH;
     private static final String OWN_SET = "StatefulSet/myzk-zookeeper";
+    private static final String CONFIG = "ConfigMap/myzk-zookeeper";
+    private static final String FILE = "earlier-claims.properties";
+    private static final String BY_NAME = "claim=data-myzk-zookeeper-0\n";
 
     private Upgrades release;
 
@@ -72,6 +76,43 @@ class EarlierDataTest {
         claim("data-myzk-solr-0", "release: myzk, app: solr");
 
         assertThat(release.render("", NOW).objects()).containsKey(OWN_SET);
+    }
+
+    /** Argo CD has no lookup, so the members must look. */
+    @Test
+    void membersOfADependency_mayListClaims_unlessStartEmptyIsSet() throws Exception {
+        Manifest rendered = release.render("", NOW);
+
+        assertThat(rendered.at(CONFIG, "data", FILE).getAsString()).isEqualTo(BY_NAME + "release=myzk\n");
+        assertThat(rulesForClaims(rendered))
+                .containsExactly(
+                        Yaml.document("{apiGroups: [''], resources: [persistentvolumeclaims], verbs: [get, list]}"));
+
+        Manifest startsEmpty = release.render("zookeeper: {startEmpty: true}", NOW);
+        assertThat(startsEmpty.at(CONFIG, "data").getAsJsonObject().keySet()).doesNotContain(FILE);
+        assertThat(rulesForClaims(startsEmpty)).isEmpty();
+    }
+
+    @Test
+    void otherMembers_mayGetOneClaim_unlessTheValuesAreOfAnotherChart() throws Exception {
+        Manifest rendered = InProcessHelm.HELM.render(MYZK);
+
+        assertThat(rendered.at(CONFIG, "data", FILE).getAsString()).isEqualTo(BY_NAME);
+        assertThat(rulesForClaims(rendered))
+                .containsExactly(
+                        Yaml.document(
+                                "{apiGroups: [''], resources: [persistentvolumeclaims], resourceNames: [data-myzk-zookeeper-0], verbs: [get]}"));
+        assertThat(InProcessHelm.HELM
+                        .render(MYZK.with("replicaCount: 3"))
+                        .at(CONFIG, "data", FILE)
+                        .getAsString())
+                .isEqualTo(BY_NAME + "release=myzk\n");
+    }
+
+    private static List<JsonElement> rulesForClaims(Manifest rendered) {
+        return rendered.at("Role/myzk-zookeeper", "rules").getAsJsonArray().asList().stream()
+                .filter(rule -> rule.toString().contains("persistentvolumeclaims"))
+                .toList();
     }
 
     @Test

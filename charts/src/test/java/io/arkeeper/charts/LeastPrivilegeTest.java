@@ -132,6 +132,9 @@ class LeastPrivilegeTest {
                     assertThat(its.getAsJsonArray("resourceNames").toString()).isEqualTo("[\"myzk-zookeeper-peers\"]");
                 } else if (its.getAsJsonArray("resources").toString().equals("[\"configmaps\"]")) {
                     assertThat(its.getAsJsonArray("resourceNames").toString()).isEqualTo("[\"myzk-zookeeper-record\"]");
+                } else if (its.getAsJsonArray("resources").toString().equals("[\"persistentvolumeclaims\"]")) {
+                    assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"get\"]");
+                    assertThat(its.getAsJsonArray("resourceNames")).hasSize(1);
                 } else {
                     assertThat(its.getAsJsonArray("resources").toString()).isEqualTo("[\"statefulsets\"]");
                     assertThat(its.getAsJsonArray("verbs").toString()).isEqualTo("[\"get\"]");

@@ -51,4 +51,12 @@ record Manifest(Map<String, JsonObject> objects) {
         Difference.collect("", Difference.asElement(objects), Difference.asElement(other.objects), differences);
         return differences;
     }
+
+    /** The same without the search by labels, which members make as a dependency or with values of another chart. */
+    List<String> differencesBesidesClaimSearch(Manifest other) {
+        return differencesTo(other).stream()
+                .filter(difference -> !difference.contains(" data[earlier-claims.properties].release: "))
+                .filter(difference -> !difference.matches("Role/\\S+ rules\\[2][.](resourceNames|verbs\\[1]): .*"))
+                .toList();
+    }
 }

@@ -58,17 +58,17 @@ final class ObjectValues {
                         "peersService.enabled",
                         "peersService: {enabled: false}",
                         removed("service-peers.yaml"),
-                        "Role/myzk-zookeeper rules[2]: {\"apiGroups\":[\"\"],\"resources\":[\"services\"],\"resourceNames\":[\"myzk-zookeeper-peers\"],\"verbs\":[\"get\"]} -> absent"),
+                        "Role/myzk-zookeeper rules[3]: {\"apiGroups\":[\"\"],\"resources\":[\"services\"],\"resourceNames\":[\"myzk-zookeeper-peers\"],\"verbs\":[\"get\"]} -> absent"),
                 example(
                         "rbac.events",
                         "rbac: {events: true}",
                         configuredToo("events=true"),
-                        "Role/myzk-zookeeper rules[3]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"events\"],\"verbs\":[\"create\"]}"),
+                        "Role/myzk-zookeeper rules[4]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"events\"],\"verbs\":[\"create\"]}"),
                 example(
                         "rbac.markUnreachable",
                         "rbac: {markUnreachable: true}",
                         configuredToo("markUnreachable=true"),
-                        "Role/myzk-zookeeper rules[3]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"pods/status\"],\"resourceNames\":["
+                        "Role/myzk-zookeeper rules[4]: absent -> {\"apiGroups\":[\"\"],\"resources\":[\"pods/status\"],\"resourceNames\":["
                                 + IntStream.range(0, 7)
                                         .mapToObj("\"myzk-zookeeper-%d\""::formatted)
                                         .collect(Collectors.joining(","))

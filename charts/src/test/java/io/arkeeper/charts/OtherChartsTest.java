@@ -167,7 +167,8 @@ class OtherChartsTest {
         Manifest theirs = HELM.render(MYZK.with(pair.getFirst()));
         theirs.at("ConfigMap/myzk-zookeeper", "metadata").getAsJsonObject().remove("annotations");
 
-        assertThat(HELM.render(MYZK.with(pair.getLast())).differencesTo(theirs)).isEmpty();
+        assertThat(HELM.render(MYZK.with(pair.getLast())).differencesBesidesClaimSearch(theirs))
+                .isEmpty();
     }
 
     @Test

@@ -146,7 +146,7 @@ class SeveralEnsemblesTest {
         Release alone = MYZK.of(ParentChart.in(platform)).with("zookeeper: {fullnameOverride: zk, " + EVERYTHING + "}");
 
         assertThat(HELM.render(MYZK.with("{fullnameOverride: zk, " + EVERYTHING + "}"))
-                        .differencesTo(HELM.render(alone)))
+                        .differencesBesidesClaimSearch(HELM.render(alone)))
                 .isNotEmpty()
                 .allMatch(
                         difference -> (difference.startsWith("StatefulSet/") && difference.contains(" spec.template."))

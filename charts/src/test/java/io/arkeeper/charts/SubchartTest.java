@@ -20,7 +20,7 @@ class SubchartTest {
         Release parent = MYZK.of(ParentChart.in(directory))
                 .with("{zookeeper: {enabled: true, servers: 5}, global: {somewhere: else}}");
 
-        assertThat(HELM.render(MYZK.with("servers: 5")).differencesTo(HELM.render(parent)))
+        assertThat(HELM.render(MYZK.with("servers: 5")).differencesBesidesClaimSearch(HELM.render(parent)))
                 .isEmpty();
     }
 
@@ -35,7 +35,7 @@ class SubchartTest {
     void anAlias_isTheNameOfItsObjects() throws Exception {
         Release parent = MYZK.of(ParentChart.withAlias(directory, "quorum"));
 
-        assertThat(HELM.render(MYZK.with("nameOverride: quorum")).differencesTo(HELM.render(parent)))
+        assertThat(HELM.render(MYZK.with("nameOverride: quorum")).differencesBesidesClaimSearch(HELM.render(parent)))
                 .allMatch(difference -> difference.endsWith(" metadata.labels[helm.sh/chart]: zookeeper-"
                         + Checkout.version() + " -> quorum-" + Checkout.version()))
                 .hasSize(10);

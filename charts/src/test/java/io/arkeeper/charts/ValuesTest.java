@@ -126,7 +126,12 @@ class ValuesTest {
                         CONTAINER + "resources.limits: absent -> {\"ephemeral-storage\":\"1000000\"}"),
                 example("storage", "storage: 10Gi", CLAIM + "resources.requests.storage: 50Gi -> 10Gi"),
                 example("adopt", "adopt: true", CONFIG + "data.adopt: absent -> true"),
-                example("startEmpty", "startEmpty: true"),
+                example(
+                                "startEmpty",
+                                "{startEmpty: true, rbac: {create: false}}",
+                                CONFIG
+                                        + "data[earlier-claims.properties]: {\"claim\":\"data-myzk-zookeeper-0\"} -> absent")
+                        .from("rbac: {create: false}"),
                 example("storageClass", "storageClass: fast", CLAIM + "storageClassName: absent -> fast"),
                 example(
                         "clientPort",

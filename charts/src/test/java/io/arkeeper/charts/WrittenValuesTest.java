@@ -96,7 +96,7 @@ class WrittenValuesTest {
             assertThat(plain.differencesTo(HELM.render(MYZK.with(empty.toString()))))
                     .as("empty at depth %d", depth)
                     .isEmpty();
-            assertThat(plain.differencesTo(HELM.render(parent.with("{zookeeper: " + empty + "}"))))
+            assertThat(plain.differencesBesidesClaimSearch(HELM.render(parent.with("{zookeeper: " + empty + "}"))))
                     .as("empty at depth %d, in a parent chart", depth)
                     .isEmpty();
         }

@@ -19,6 +19,8 @@ public enum Cause implements Labelled {
     NAME_UNRESOLVED("name-unresolved"),
     /** A new ensemble is formed once all its members have answered and agree. */
     FORMING("forming"),
+    /** A ZooKeeper of another chart has left PVCs, and a new ensemble would start without their data. */
+    EARLIER_DATA("earlier-data"),
     /** It takes over an old ensemble, and neither follows that one nor has switched. */
     ADOPTING("adopting"),
     /** Its volume holds no data of the existing ensemble, and no member that knows the configuration answers. */

@@ -11,6 +11,7 @@ import io.arkeeper.member.disk.LoneRecovery;
 import io.arkeeper.member.http.HttpLimits;
 import io.arkeeper.member.http.MemberHttp;
 import io.arkeeper.member.kubernetes.ApiServer;
+import io.arkeeper.member.kubernetes.ClaimReader;
 import io.arkeeper.member.kubernetes.EventSender;
 import io.arkeeper.member.kubernetes.PodStatusClient;
 import io.arkeeper.member.kubernetes.ServiceReader;
@@ -126,6 +127,7 @@ public final class Main {
                 new StatefulSetReader(api, namespace),
                 settings.options().events() ? events : change -> LOG.debug("no Event: rbac.events is not set"),
                 new PodStatusClient(api, namespace, InstantSource.system()),
+                new ClaimReader(api, namespace),
                 new SecureRandom());
         try (MemberHttp http = new MemberHttp(
                 member.parts(), () -> exitCleanly(settings.grace().whole()), startedAt)) {

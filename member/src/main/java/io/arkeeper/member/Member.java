@@ -27,6 +27,7 @@ import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.healing.Healing;
 import io.arkeeper.member.healing.HealingMetrics;
 import io.arkeeper.member.healing.RefusedStart;
+import io.arkeeper.member.kubernetes.ClaimReader;
 import io.arkeeper.member.kubernetes.EndpointRemoval;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.log.Notice;
@@ -50,6 +51,7 @@ import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.process.ProcessContext;
 import io.arkeeper.member.start.AdoptionStart;
 import io.arkeeper.member.start.DiskExamination;
+import io.arkeeper.member.start.EarlierClaims;
 import io.arkeeper.member.start.InitialConfiguration;
 import io.arkeeper.member.start.OwnName;
 import io.arkeeper.member.start.ServerPreparation;
@@ -88,6 +90,7 @@ public final class Member {
     private final MemberContext context;
     private final MemberParts parts;
     private final Consumer<Notice> events;
+    private final EarlierClaims earlierClaims;
     private final Function<MemberDisk, RunningMember> newRunningMember;
     private volatile Optional<MemberDisk> disk = Optional.empty();
     private volatile Optional<RunningMember> running = Optional.empty();
@@ -106,12 +109,14 @@ public final class Member {
             Function<String, Scale> scales,
             Consumer<Notice> events,
             PodReadiness pods,
+            ClaimReader claims,
             RandomGenerator random) {
         this.events = events;
         MemberIdentity self = settings.identity();
         Optional<MemberTls> tls = MemberTls.open(settings, InstantSource.system());
         PeerQuestions questions = new PeerQuestions(self, settings.topology(), tls.map(Function.<PeerTls>identity()));
         context = new MemberContext(settings, status, stop, new WantedTopology(settings), questions);
+        earlierClaims = new EarlierClaims(context, claims);
         parts = new MemberParts(
                 context,
                 metrics,
@@ -206,7 +211,7 @@ public final class Member {
         }
         Optional<EnsembleConfig> config = parts.adoption()
                 .configuration(own, found)
-                .or(() -> new InitialConfiguration(context, own).decide(found));
+                .or(() -> new InitialConfiguration(context, own, earlierClaims).decide(found));
         if (config.isEmpty() || !OwnName.await(context)) {
             return; // stopped while waiting
         }

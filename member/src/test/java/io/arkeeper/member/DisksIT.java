@@ -9,6 +9,7 @@ import io.arkeeper.core.membership.Scale;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.kubernetes.ApiServer;
+import io.arkeeper.member.kubernetes.ClaimReader;
 import io.arkeeper.member.kubernetes.PodStatusClient;
 import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.storage.DatabaseFiles;
@@ -257,6 +258,7 @@ final class DisksIT {
                     change -> {},
                     new PodStatusClient(
                             ApiServer.of(Map.of()), settings.identity().namespace(), InstantSource.system()),
+                    new ClaimReader(ApiServer.of(Map.of()), settings.identity().namespace()),
                     new SecureRandom());
             assertThat(catchThrowableOfType(MemberFailure.class, second::run))
                     .hasMessage("%s is locked by another process; stop the other member that uses this volume"

@@ -57,8 +57,10 @@ public final class InitialConfiguration {
     private final StopRequest stop;
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
+    private final EarlierClaims earlierClaims;
 
-    public InitialConfiguration(MemberContext context, MemberDisk disk) {
+    public InitialConfiguration(MemberContext context, MemberDisk disk, EarlierClaims earlierClaims) {
+        this.earlierClaims = earlierClaims;
         this.self = context.self();
         this.disk = disk;
         this.status = context.status();
@@ -127,6 +129,7 @@ public final class InitialConfiguration {
     private Optional<EnsembleConfig> formOrJoin(
             DiskFinding found, Topology wanted, SortedMap<MemberId, PeerStatement> peers) {
         return switch (Forming.decide(self, found, wanted, peers)) {
+            case Form _ when earlierClaims.delayForming(found) -> Optional.empty();
             case Form form -> form(found, form.newEnsemble(), peers);
             case Join join -> Optional.of(join(found, join));
             case Wait wait -> {

@@ -17,6 +17,7 @@ import io.arkeeper.member.config.MemberOptions;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.http.MemberHttp;
 import io.arkeeper.member.kubernetes.ApiServer;
+import io.arkeeper.member.kubernetes.ClaimReader;
 import io.arkeeper.member.kubernetes.PodStatusClient;
 import io.arkeeper.member.log.LogFormat;
 import io.arkeeper.member.log.LogLevel;
@@ -73,6 +74,7 @@ public final class TestMember implements AutoCloseable {
                 scales,
                 events,
                 new PodStatusClient(ApiServer.of(Map.of()), settings.identity().namespace(), InstantSource.system()),
+                new ClaimReader(ApiServer.of(Map.of()), settings.identity().namespace()),
                 new SecureRandom());
         this.http = new MemberHttp(member.parts(), () -> stop.run(), Instant.EPOCH);
     }

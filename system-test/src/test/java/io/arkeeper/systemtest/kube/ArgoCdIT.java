@@ -49,8 +49,14 @@ final class ArgoCdIT {
             namespace = own;
             run("git init -q -b main");
             commit();
+            cluster.apply(namespace.name(), """
+                    apiVersion: v1
+                    kind: PersistentVolumeClaim
+                    metadata: {name: data-myzk-zookeeper-0}
+                    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                    """);
             argo.start(namespace, home);
-            awaitHealthy(3);
+            membersWaitBesideBitnamisClaim_untilItIsDeleted();
             run("arkeeper zk -n zk -- create /first hello");
 
             aSecondRenderingIsTheSame();
@@ -64,12 +70,25 @@ final class ArgoCdIT {
         }
     }
 
+    private void membersWaitBesideBitnamisClaim_untilItIsDeleted() {
+        awaitText("has left PVCs (data-myzk-zookeeper-0)", () -> run("arkeeper status -n zk || true"));
+
+        namespace.kubectl("delete", "pvc/data-myzk-zookeeper-0");
+        awaitHealthy(3);
+    }
+
     private void aSecondRenderingIsTheSame() {
         render();
         assertThat(run("git status --porcelain")).isEmpty();
     }
 
     private void changesByHandAreUndone() {
+        String record = "configmap/myzk-zookeeper-record";
+        namespace.kubectl("patch", record, "--type=merge", "-p", "{\"data\":{\"other\":\"kept\"}}");
+        namespace.kubectl("label", record, "team=other", "--overwrite");
+        awaitText("search", () -> namespace.field(record, ".metadata.labels.team"));
+        assertThat(namespace.field(record, ".data.other")).isEqualTo("kept");
+
         namespace.kubectl("delete", "service/myzk-zookeeper");
         namespace.kubectl("label", "statefulset/myzk-zookeeper", "team=other", "--overwrite");
 

@@ -43,6 +43,9 @@ public record MemberAdvice(String release, String pod, String log, boolean other
                 "a new ensemble needs an answer from each of its members: fix those that do not answer, then it"
                         + " continues by itself; if they run, check clusterDomain, networkPolicy and the names and CA"
                         + " in tls.existingSecret, which `upgrade` corrects";
+            case EARLIER_DATA ->
+                "to keep the data in the PVCs that it names, follow docs/migrate.md#members-wait-beside-old-pvcs; to start"
+                        + " without them, set startEmpty to true";
             case ADOPTING -> "run the same `arkeeper adopt` command again to continue, or add --abort to undo it";
             case EMPTY_VOLUME ->
                 "its volume is empty, so it has no vote until it is synced from a leader: bring back the members or"

@@ -18,6 +18,30 @@ rules:
       - {{ printf "%s-observer" (include "arkeeper.fullname" .) | quote }}
     verbs:
       - get
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    resourceNames:
+      - {{ include "zookeeper.recordName" . | quote }}
+    verbs:
+      - get
+      - patch
+  {{- with include "zookeeper.claimSearch" . | fromJson }}
+  - apiGroups:
+      - ""
+    resources:
+      - persistentvolumeclaims
+    {{- if not .release }}
+    resourceNames:
+      - {{ .claim | quote }}
+    {{- end }}
+    verbs:
+      - get
+      {{- if .release }}
+      - list
+      {{- end }}
+  {{- end }}
   {{- if .Values.peersService.enabled }}
   {{- /* After a reinstall, DNS caches may have this Service's former cluster IP. */}}
   - apiGroups:

@@ -24,8 +24,25 @@ rules:
   - apiGroups:
       - ""
     resources:
+      - configmaps
+    resourceNames:
+      - "myzk-zookeeper-record"
+    verbs:
+      - get
+      - patch
+  - apiGroups:
+      - ""
+    resources:
+      - persistentvolumeclaims
+    resourceNames:
+      - "data-myzk-zookeeper-0"
+    verbs:
+      - get
+  - apiGroups:
+      - ""
+    resources:
       - services
     resourceNames:
-      - myzk-zookeeper-peers
+      - "myzk-zookeeper-peers"
     verbs:
       - get

@@ -28,6 +28,7 @@ import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.healing.Healing;
 import io.arkeeper.member.healing.HealingMetrics;
 import io.arkeeper.member.healing.RefusedStart;
+import io.arkeeper.member.kubernetes.ClaimReader;
 import io.arkeeper.member.kubernetes.EndpointRemoval;
 import io.arkeeper.member.log.Logging;
 import io.arkeeper.member.log.Notice;
@@ -52,6 +53,7 @@ import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.process.ProcessContext;
 import io.arkeeper.member.start.AdoptionStart;
 import io.arkeeper.member.start.DiskExamination;
+import io.arkeeper.member.start.EarlierClaims;
 import io.arkeeper.member.start.InitialConfiguration;
 import io.arkeeper.member.start.OwnName;
 import io.arkeeper.member.start.ServerPreparation;
@@ -92,6 +94,7 @@ public final class Member {
     private final Consumer<Notice> events;
     private final Function<String, Scale> scales;
     private final PodReadiness pods;
+    private final EarlierClaims earlierClaims;
     private volatile Optional<MemberDisk> disk = Optional.empty();
     private volatile Optional<RunningMember> running = Optional.empty();
 
@@ -111,6 +114,7 @@ public final class Member {
             Optional<RecordStore> records,
             Consumer<Notice> events,
             PodReadiness pods,
+            ClaimReader claims,
             RandomGenerator random) {
         this.events = events;
         this.scales = scales;
@@ -119,6 +123,7 @@ public final class Member {
         Optional<MemberTls> tls = MemberTls.open(settings, InstantSource.system());
         PeerQuestions questions = new PeerQuestions(self, settings.topology(), tls.map(Function.<PeerTls>identity()));
         context = new MemberContext(settings, status, stop, new WantedTopology(settings), questions);
+        earlierClaims = new EarlierClaims(context, claims);
         parts = new MemberParts(
                 context,
                 metrics,
@@ -213,7 +218,7 @@ public final class Member {
         Optional<ServerConfig> config = parts.adoption()
                 .configuration(own, found)
                 .map(ServerConfig::of)
-                .or(() -> new InitialConfiguration(context, own, scales).decide(found));
+                .or(() -> new InitialConfiguration(context, own, scales, earlierClaims).decide(found));
         if (config.isEmpty() || !OwnName.await(context)) {
             return; // stopped while waiting
         }

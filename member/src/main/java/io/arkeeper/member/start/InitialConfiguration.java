@@ -56,9 +56,12 @@ public final class InitialConfiguration {
     private final PeerQuestions questions;
     private final boolean isAlone;
     private final WantedReplicas sizes;
+    private final EarlierClaims earlierClaims;
 
     /** @param scales asks Kubernetes how many pods a StatefulSet wants */
-    public InitialConfiguration(MemberContext context, MemberDisk disk, Function<String, Scale> scales) {
+    public InitialConfiguration(
+            MemberContext context, MemberDisk disk, Function<String, Scale> scales, EarlierClaims earlierClaims) {
+        this.earlierClaims = earlierClaims;
         this.isAlone = context.settings().isAlone();
         this.sizes = new WantedReplicas(scales, context.self());
         this.self = context.self();
@@ -110,6 +113,7 @@ public final class InitialConfiguration {
         return switch (decision) {
             case Restart restart -> Optional.of(restart(restart));
             case Join join -> Optional.of(join(found, join));
+            case Form _ when earlierClaims.delayForming(found) -> Optional.empty();
             case Form form -> form(found, form);
             case SetAside setAside -> {
                 setAside(setAside);

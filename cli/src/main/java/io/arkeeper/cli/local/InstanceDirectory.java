@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
  * manifest.yaml            what Helm rendered
  * values.json              the values it was rendered from
  * hosts                    the members' DNS
+ * record.json              the leader's record of the ensemble, which Kubernetes keeps in an object
  * client/                  certificate, key and CA for clients, and the passwords of users
  * adopted/                 the old servers, and the values that `adopt` chose
  * logs/POD.log             each member's output
@@ -42,6 +43,11 @@ public record InstanceDirectory(Path root) {
 
     public Path hosts() {
         return root.resolve("hosts");
+    }
+
+    /** It is outside all volumes, so that it shows when a volume is older than the ensemble's last writes. */
+    public Path ensembleRecord() {
+        return root.resolve("record.json");
     }
 
     public ClientCredentials client() {

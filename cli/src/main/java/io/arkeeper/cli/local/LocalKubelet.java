@@ -31,6 +31,7 @@ record LocalKubelet(
         implements PodRunner.Launcher {
 
     private static final String BIND_ADDRESS = "ARKEEPER_BIND_ADDRESS";
+    private static final String RECORD_FILE = "ENSEMBLE_RECORD_FILE"; // members of 0.6.0 refuse an unknown ARKEEPER_*
     private static final String TEMPORARY = "/tmp";
     private static final List<String> LOCALE = List.of("LC_ALL", "LC_CTYPE", "LANG");
 
@@ -123,6 +124,7 @@ record LocalKubelet(
             environment.put(variable.name(), value(variable, pod, mounts));
         }
         environment.put(BIND_ADDRESS, addressOf.apply(pod));
+        environment.put(RECORD_FILE, directory.ensembleRecord().toAbsolutePath().toString());
         return environment;
     }
 

@@ -84,6 +84,17 @@ final class LocalPodsIT {
     }
 
     @Test
+    void allPodsShareOneRecordOutsideTheirVolumes() throws IOException {
+        startAndAwait();
+
+        assertThat(ensemble.pods()).hasSize(3).allSatisfy(pod -> {
+            String environment = Files.readString(Path.of("/proc/%d/environ".formatted(pid(pod))));
+            assertThat(environment.split("\0"))
+                    .contains("ENSEMBLE_RECORD_FILE=" + temporary.resolve("myzk/record.json"));
+        });
+    }
+
+    @Test
     void aDeletedPodIsReplacedWithItsDataAndWithoutItsTemporaryFiles() throws IOException {
         startAndAwait();
         Path leftover = ensemble.directory().podVolume(FIRST, "tmp").resolve("leftover");

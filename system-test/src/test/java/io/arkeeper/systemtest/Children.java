@@ -25,6 +25,14 @@ final class Children {
         }
     }
 
+    /** The zxid that created the newest child. */
+    static long lastZxid(String servers, String parent) throws IOException, KeeperException, InterruptedException {
+        try (ZooKeeper client = TestEnsemble.connect(servers)) {
+            client.sync(parent);
+            return client.exists(parent, false).getPzxid();
+        }
+    }
+
     /** How many one server has, after it has caught up. */
     static int at(String server, String parent) throws IOException, KeeperException, InterruptedException {
         try (ZooKeeper client = TestEnsemble.connect(server)) {

@@ -15,6 +15,8 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.database.DatabaseState;
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.io.Directories;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.core.report.MemberReport;
@@ -23,6 +25,7 @@ import io.arkeeper.member.storage.DatabaseLocator;
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.TestAuthority.Issued;
+import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,6 +57,7 @@ public final class TestEnsemble implements AutoCloseable {
     static final Duration DEADLINE = Duration.ofSeconds(60);
 
     private static final Duration QUESTION = Duration.ofSeconds(1);
+    private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(8); // with the start of a server before them
     private static final int HTTP = 8080;
 
     private final TestPods pods;
@@ -147,6 +151,11 @@ public final class TestEnsemble implements AutoCloseable {
             String moreValues) {
         TestRelease release = TestRelease.of(most).with(moreValues);
         return started(root, servers, network.isPresent() ? release.in(network.get()) : release, mount);
+    }
+
+    /** Has pods and names for all members of the release; the first {@code servers} are started and ready. */
+    static TestEnsemble started(Path root, int servers, TestRelease release) {
+        return started(root, servers, release, _ -> {});
     }
 
     private static TestEnsemble started(Path root, int servers, TestRelease release, Consumer<TestEnsemble> mount) {
@@ -573,6 +582,77 @@ public final class TestEnsemble implements AutoCloseable {
                     Files.delete(file);
                 }
             }
+        }
+    }
+
+    /** Copies a stopped pod's volume, as a volume snapshot does. The copy replaces this pod's previous one. */
+    public void copyVolume(String pod) throws IOException {
+        assertThat(pods.status(pod).state().hasProcess()).isFalse();
+        Directories.delete(copyOf(pod));
+        copy(pods.data(pod), Files.createDirectories(copyOf(pod)));
+    }
+
+    /** Gives a stopped pod's volume the content that {@link #copyVolume} saw. */
+    public void putBackVolume(String pod) throws IOException {
+        wipe(pod);
+        copy(copyOf(pod), pods.data(pod));
+    }
+
+    private Path copyOf(String pod) {
+        return pods.directory().root().resolve("copies").resolve(pod);
+    }
+
+    private static void copy(Path from, Path to) {
+        Tool.of("cp", "--archive", "--no-target-directory", from.toString(), to.toString())
+                .ok();
+    }
+
+    RecordFile recordFile() {
+        return new RecordFile(pods.directory().ensembleRecord());
+    }
+
+    /** Waits until the leader has recorded this transaction or a later one, which can take ten seconds. */
+    public RecordFile.Content awaitRecord(long zxid) {
+        return eventually(
+                "the record reaches " + Zxid.text(zxid),
+                () -> recordFile().read().filter(content -> content.zxid() >= zxid));
+    }
+
+    /** Waits until the record is of the leader's ensemble and term. */
+    RecordFile.Content awaitRecordOfTerm() {
+        return eventually(
+                "the record is of the leader's term",
+                () -> leaderNow()
+                        .flatMap(this::ask)
+                        .flatMap(leader -> recordFile().read().filter(content -> content.isOfTerm(leader))));
+    }
+
+    /** Waits until these pods answer, and fails if one of them leads or is ready in the time that several elections take. */
+    void assertNoneServes(List<String> some) {
+        some.forEach(this::member);
+        await().during(SEVERAL_ELECTIONS)
+                .atMost(DEADLINE)
+                .failFast(() -> assertThat(some.stream().flatMap(pod -> ask(pod).stream()))
+                        .withFailMessage(
+                                () -> "one of %s serves:%n%s".formatted(some, new EnsembleDiagnosis(this).text()))
+                        .noneMatch(report -> report.ready() || report.role() == ServerRole.LEADER))
+                .until(() -> true);
+    }
+
+    /** Waits until all pods serve under one leader, and compares their znodes. No client may write meanwhile. */
+    void assertAllServe(ZnodeDump expected) {
+        awaitVoters(names().size());
+        eventually(
+                "exactly one member leads",
+                () -> Optional.of(names().stream()
+                                .flatMap(pod -> ask(pod).stream())
+                                .filter(report -> report.role() == ServerRole.LEADER)
+                                .count())
+                        .filter(leaders -> leaders == 1));
+        for (String pod : names()) {
+            assertThat(ZnodeDump.of(clientsOf(pod)).differencesFrom(expected))
+                    .as("the znodes of %s", pod)
+                    .isEmpty();
         }
     }
 

@@ -2,12 +2,14 @@ package io.arkeeper.systemtest;
 
 import io.arkeeper.cli.local.ConfigVolume;
 import io.arkeeper.cli.local.HostsFile;
+import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.InstanceDirectory;
 import io.arkeeper.cli.local.LocalPods;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.PodNetwork;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.ProcessId;
+import io.arkeeper.cli.local.Subnet;
 import io.arkeeper.cli.local.pod.PodState;
 import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.cli.local.release.VolumeSource;
@@ -18,9 +20,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -172,6 +176,26 @@ public final class TestPods implements AutoCloseable {
 
     public void awaitReady(Duration timeout) {
         await("every pod is ready", timeout, all -> all.stream().allMatch(PodStatus::isReady));
+    }
+
+    /** Keeps {@code instance.json} up to date as a supervisor does, so that commands find the pods. */
+    void publish(Subnet subnet) {
+        Instance instance = new Instance(
+                release.name(),
+                release.namespace(),
+                subnet,
+                Optional.of(ProcessId.of(ProcessHandle.current())),
+                Instant.now(),
+                release.replicas(),
+                release.template().ports(),
+                release.minAvailable(),
+                List.of());
+        ensemble.onChange(_ -> writeInstance(instance));
+        writeInstance(instance);
+    }
+
+    private synchronized void writeInstance(Instance instance) {
+        write(() -> instance.withPods(ensemble.statuses()).write(directory().instanceFile()));
     }
 
     /** As it was rendered, without later changes. */

@@ -32,7 +32,7 @@ record TestRelease(
         System.setProperty("com.marcnuri.jkube-helm.skipRemoteJar", "true");
     }
 
-    private static final Subnet SUBNET = new Subnet(211);
+    static final Subnet SUBNET = new Subnet(211);
     private static final String NAME = "zk";
 
     /** Maven runs the tests with the tag {@code pools} a second time, with a request that gives members their pools. */

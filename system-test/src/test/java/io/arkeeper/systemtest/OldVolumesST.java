@@ -1,0 +1,151 @@
+package io.arkeeper.systemtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.local.StateHome;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Volumes are put back from older copies, and only the record shows that they lack acknowledged writes. */
+final class OldVolumesST {
+
+    private static final String WRITTEN = "/written";
+
+    @TempDir
+    private Path root;
+
+    private TestEnsemble ensemble;
+    private String intact;
+    private String lagging;
+    private String copied;
+
+    @BeforeEach
+    void start() throws Exception {
+        ensemble = TestEnsemble.started(
+                new StateHome(root.resolve("arkeeper")).of("zk").root(), 3);
+        ensemble.pods().publish(TestRelease.SUBNET);
+        intact = ensemble.leader();
+        List<String> followers =
+                ensemble.names().stream().filter(pod -> !pod.equals(intact)).toList();
+        lagging = followers.getFirst();
+        copied = followers.getLast();
+        Children.create(ensemble.clients(), "/copied", 5);
+        for (String pod : followers) {
+            assertThat(Children.at(ensemble.clientsOf(pod), "/copied")).isEqualTo(5);
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        ensemble.close();
+    }
+
+    @Test
+    void twoStaleMembersWaitForTheIntactOne() throws Exception {
+        copyOneVolumeAndStopTheLaggingMember();
+        ZnodeDump written = writeAndRecord();
+
+        startTheStaleMembers();
+        ensemble.pods().start(intact);
+
+        ensemble.assertAllServe(written);
+    }
+
+    /** Neither stale volume knows the epoch of the writes, so a leader of these two would use it again. */
+    @Test
+    void twoStaleMembersThatMissedAnElectionWaitForTheIntactOne() throws Exception {
+        copyOneVolumeAndStopTheLaggingMember();
+        ensemble.stop(intact);
+        ensemble.pods().start(intact);
+        ensemble.awaitStart(List.of(intact, copied));
+        ZnodeDump written = writeAndRecord();
+
+        startTheStaleMembers();
+        ensemble.pods().start(intact);
+
+        ensemble.assertAllServe(written);
+    }
+
+    @Test
+    @Tag("long")
+    void recoverEndsTheWaitOnlyIfTheLossIsAccepted() throws Exception {
+        ZnodeDump old = ZnodeDump.of(ensemble.clientsOf(intact));
+        copyOneVolumeAndStopTheLaggingMember();
+        ensemble.stop(intact);
+        ensemble.pods().start(intact);
+        ensemble.awaitStart(List.of(intact, copied));
+        writeAndRecord();
+        long recorded = ensemble.awaitRecordOfTerm().epoch();
+        startTheStaleMembers();
+        LocalShell shell = new LocalShell(root);
+        String recover = "arkeeper recover zk --timeout 60 --lost " + intact;
+
+        assertThat(shell.run(ExitCode.BAD_INPUT, recover)).contains("--accept-loss");
+        shell.run(recover + " --accept-loss");
+
+        assertThat(epoch()).isGreaterThan(recorded);
+        ensemble.wipe(intact);
+        ensemble.pods().start(intact);
+        ensemble.assertAllServe(old);
+    }
+
+    @Test
+    void threeOldVolumesGoOnInANewEpochAndReportTheLoss() throws Exception {
+        ZnodeDump old = ZnodeDump.of(ensemble.clientsOf(intact));
+        ensemble.stopAll();
+        for (String pod : ensemble.names()) {
+            ensemble.copyVolume(pod);
+        }
+        ensemble.pods().start();
+        ensemble.awaitVoters(3);
+        ensemble.loseLeader();
+        writeAndRecord();
+        long recorded = ensemble.awaitRecordOfTerm().epoch();
+        ensemble.stopAll();
+        for (String pod : ensemble.names()) {
+            ensemble.putBackVolume(pod);
+        }
+
+        ensemble.pods().start();
+
+        ensemble.assertAllServe(old);
+        assertThat(epoch()).isGreaterThan(recorded);
+        assertThat(new LocalShell(root).run("arkeeper doctor zk || true")).contains("record");
+    }
+
+    private void copyOneVolumeAndStopTheLaggingMember() throws Exception {
+        ensemble.stop(copied);
+        ensemble.copyVolume(copied);
+        ensemble.pods().start(copied);
+        ensemble.awaitVoters(3);
+        ensemble.stop(lagging);
+    }
+
+    private ZnodeDump writeAndRecord() throws Exception {
+        String leader = ensemble.clientsOf(ensemble.leader());
+        Children.create(leader, WRITTEN, 100);
+        ensemble.awaitRecord(Children.lastZxid(leader, WRITTEN));
+        return ZnodeDump.of(leader);
+    }
+
+    private void startTheStaleMembers() throws Exception {
+        ensemble.stopAll();
+        ensemble.putBackVolume(copied);
+        List<String> stale = List.of(lagging, copied);
+        stale.forEach(ensemble.pods()::start);
+        ensemble.assertNoneServes(stale);
+        for (String pod : stale) {
+            assertThat(ensemble.awaitReason(pod, "record")).contains(intact);
+        }
+    }
+
+    private long epoch() {
+        return ensemble.member(ensemble.leader()).requiredNumber("epoch");
+    }
+}

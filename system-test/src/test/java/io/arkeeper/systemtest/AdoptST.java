@@ -59,6 +59,8 @@ final class AdoptST {
             test.assertNothingLost();
             assertThat(test.moved.instance().pods()).allMatch(pod -> pod.restarts() == 0);
             assertThat(test.old.log(1)).content().doesNotContain("Invalid configuration", "Backward compatibility");
+
+            new MajorityRestart(test.moved.directory()).assertFollowersServeWithoutTheLeader();
         }
     }
 

@@ -147,6 +147,7 @@ final class BackupST {
             eventually().until(() -> cache.get("/kept/next").isPresent());
             awaitArchived(next);
         }
+        new MajorityRestart(shell.instanceDirectory()).assertFollowersServeWithoutTheLeader();
     }
 
     @Test
@@ -321,6 +322,7 @@ final class BackupST {
 
         keepOnlyTheCopiedVolume();
         shell.run("arkeeper restore --at " + beforeTheLoss);
+        new MajorityRestart(shell.instanceDirectory()).assertFollowersServeWithoutTheLeader();
         assertEachMemberHas("a", "lost");
     }
 

@@ -2,6 +2,7 @@ package io.arkeeper.systemtest;
 
 import io.arkeeper.cli.ensemble.MemberReports;
 import io.arkeeper.cli.local.Instance;
+import io.arkeeper.cli.local.InstanceDirectory;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
@@ -80,7 +81,11 @@ public record LocalShell(Path directory, Path member) implements AutoCloseable {
     }
 
     public Instance instance() {
-        return new StateHome(directory.resolve("arkeeper")).instance("myzk").orElseThrow();
+        return Instance.read(instanceDirectory().instanceFile()).orElseThrow();
+    }
+
+    InstanceDirectory instanceDirectory() {
+        return new StateHome(directory.resolve("arkeeper")).of("myzk");
     }
 
     /** Of the members that answer. */

@@ -59,6 +59,7 @@ final class RecoveryST {
             awaitRefusals(shell, 3);
 
             assertThat(shell.run(RECOVER)).contains("all members serve again").doesNotContain("only it holds");
+            new MajorityRestart(shell.instanceDirectory()).assertFollowersServeWithoutTheLeader();
 
             try (ZooKeeper client = shell.connect()) {
                 assertThat(client.getChildren("/later", false)).hasSizeGreaterThanOrEqualTo(19);

@@ -13,12 +13,14 @@ enum Fault {
     PAUSE_LEADER("the leader hangs", 1, Need.NOTHING),
     PAUSE_FOLLOWER("a follower hangs", 1, Need.NOTHING),
     WIPE("the disk of one is lost", 3, Need.NOTHING),
+    OLD_VOLUME("a volume is put back from an older copy, and the members with all writes start last", 3, Need.NOTHING),
     MOVE("one comes back under another address", 1, Need.NOTHING),
     NO_NAMES("no name resolves", 1, Need.NOTHING),
     ROLL("all are restarted, one after the other", 1, Need.NOTHING),
     CONFIG("a setting changes, and all are restarted, one after the other", 1, Need.NOTHING),
     SCALE("the number of servers changes", 1, Need.NOTHING),
     RESCALE("the number of servers changes, and again before that is done", 1, Need.NOTHING),
+    SCALE_TO_ONE("one voter remains while a member is down, and starts last when the others return", 3, Need.NOTHING),
     CUT_LINK("a link is cut", 3, Need.LINKS),
     CUT_ONE_WAY("a link is cut one way", 3, Need.LINKS),
     ISOLATE_LEADER("the leader is cut off from all members and clients", 3, Need.LINKS),
@@ -66,7 +68,7 @@ enum Fault {
     }
 
     private static final Set<Fault> OPERATIONS =
-            EnumSet.of(WIPE, DAMAGE_STOPPED, DAMAGE_RUNNING, ROLL, CONFIG, SCALE, RESCALE);
+            EnumSet.of(WIPE, OLD_VOLUME, DAMAGE_STOPPED, DAMAGE_RUNNING, ROLL, CONFIG, SCALE, RESCALE, SCALE_TO_ONE);
     private static final Set<Fault> OF_THE_LEADER = EnumSet.of(
             KILL_LEADER,
             CUT_POWER_LEADER,
@@ -112,6 +114,11 @@ enum Fault {
     /** Whether it happens only to a healthy ensemble: administrators do it, or a second one of its kind would lose data. */
     boolean isOperation() {
         return OPERATIONS.contains(this);
+    }
+
+    /** Whether it leaves running only a majority that lacks writes. These members must wait, so a second fault finds no leader. */
+    boolean leavesStaleMajority() {
+        return this == OLD_VOLUME || this == SCALE_TO_ONE;
     }
 
     boolean isOfTheLeader() {

@@ -202,6 +202,7 @@ final class FaultInjector {
                 }
             }
             case WIPE -> wipe(any(awake, pick));
+            case OLD_VOLUME -> putBackOldVolume(pick);
             case MOVE -> move(any(awake, pick), pick.nextInt(20));
             case NO_NAMES -> ensemble.pods().loseNames();
             case ROLL -> ensemble.pods().delete(members().getLast());
@@ -215,6 +216,7 @@ final class FaultInjector {
                 waitABit(step.after().toMillis());
                 scale(step.servers());
             }
+            case SCALE_TO_ONE -> scaleToOneAndBack(pick);
             case CUT_LINK, CUT_ONE_WAY, LOSE_PACKETS, SLOW_DOWN -> troubleOneOf(fault, pick);
             case ISOLATE_LEADER -> isolate(ordinal(first));
             case ISOLATE_FOLLOWER -> isolate(ordinal(other));
@@ -385,6 +387,51 @@ final class FaultInjector {
         ensemble.wipe(pod);
         volumes.flush();
         ensemble.pods().start(pod);
+    }
+
+    /**
+     * A minority misses writes, and one more member loses them with its volume. Together they are a majority, and start first.
+     * The record must be ahead of each of them, because nothing else shows what they lack.
+     */
+    private void putBackOldVolume(Random pick) throws IOException {
+        List<String> shuffled = new ArrayList<>(members());
+        Collections.shuffle(shuffled, pick);
+        List<String> stale = shuffled.subList(0, servers / 2 + 1);
+        String copied = stale.getFirst();
+        ensemble.stop(copied);
+        ensemble.copyVolume(copied);
+        long newestStale = lastLogged(copied);
+        heal();
+        for (String lagging : stale.subList(1, stale.size())) {
+            ensemble.stop(lagging);
+            newestStale = Math.max(newestStale, lastLogged(lagging));
+        }
+        if (pick.nextBoolean()) { // the writes get an epoch that no stale member knows
+            String leader = ensemble.awaitLeader(awake());
+            ensemble.stop(leader);
+            ensemble.pods().start(leader);
+        }
+        ensemble.awaitRecord(newestStale + 1);
+        members().parallelStream().forEach(ensemble::stop);
+        ensemble.putBackVolume(copied);
+        volumes.flush();
+        stale.forEach(ensemble.pods()::start);
+    }
+
+    private long lastLogged(String pod) throws IOException {
+        return ensemble.files(pod).readForStart().restorable();
+    }
+
+    /** The member that is down keeps a configuration in which it and the removed members are a majority. */
+    private void scaleToOneAndBack(Random pick) throws IOException {
+        int before = servers;
+        List<String> others = members().subList(1, before);
+        ensemble.stop(any(others, pick));
+        ensemble.awaitLeader(awake());
+        scale(1);
+        heal();
+        ensemble.stop(ensemble.pod(0));
+        scale(before);
     }
 
     private void fill(String pod) {

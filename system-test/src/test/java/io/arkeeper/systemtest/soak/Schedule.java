@@ -96,7 +96,7 @@ record Schedule(int servers, boolean defaultTicks, List<Step> steps) {
             default -> servers;
         };
         int fewest = Math.min(to, abandoned.orElse(to));
-        boolean paired = random.nextInt(10) < 4;
+        boolean paired = random.nextInt(10) < 4 && !fault.leavesStaleMajority();
         Fault other = any(random, possible, Math.min(servers, fewest));
         boolean survivable = fewest > servers / 2; // those that stay are a majority without those that leave
         Optional<Fault> second =
@@ -119,6 +119,9 @@ record Schedule(int servers, boolean defaultTicks, List<Step> steps) {
     private static int lasts(Random random, Fault fault, Optional<Fault> second) {
         if (fault == Fault.RESCALE) {
             return 100 + random.nextInt(3_200); // so that it is interrupted at any point
+        }
+        if (fault.leavesStaleMajority()) {
+            return 1_000 + random.nextInt(7_000); // often long enough for those members to start and to elect
         }
         if (!fault.isSilent() && !second.map(Fault::isSilent).orElse(false)) {
             return 100 + random.nextInt(900);

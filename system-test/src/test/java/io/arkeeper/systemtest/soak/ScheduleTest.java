@@ -46,7 +46,9 @@ final class ScheduleTest {
                 .containsAll(ALL);
         assertThat(steps(step -> step.second().isPresent()).stream()
                         .flatMap(step -> Stream.of(step.fault(), step.second().orElseThrow())))
-                .containsAll(ALL);
+                .hasSameElementsAs(ALL.stream()
+                        .filter(fault -> !fault.leavesStaleMajority())
+                        .toList());
     }
 
     @Test
@@ -144,6 +146,18 @@ final class ScheduleTest {
                 servers = step.servers();
             }
         });
+    }
+
+    @Test
+    void aStaleMajorityOftenRunsLongEnoughToElect() {
+        for (Fault fault : List.of(Fault.OLD_VOLUME, Fault.SCALE_TO_ONE)) {
+            List<Step> steps = steps(step -> step.fault() == fault);
+
+            assertThat(steps)
+                    .as("%s", fault)
+                    .allMatch(step -> step.heals() && step.second().isEmpty());
+            assertThat(steps).filteredOn(step -> step.after().toSeconds() >= 4).hasSizeGreaterThan(steps.size() / 3);
+        }
     }
 
     @Test

@@ -29,6 +29,8 @@ record SoakReport(
                 test looks for lost writes, histories that are not linearizable, wrong sequence numbers or watch events, ephemeral
                 nodes that outlive their session, locks with two holders, and members whose data differ or that fail to apply a
                 transaction. The backup is on, each `fsync` takes at least 5 ms, and every second member has the pools of a large CPU request.
+                The ensemble is also scaled to one voter and back, and a volume is put back from an older copy; each time, the members
+                that lack writes start first.
                 In %d minutes with %,d faults of %d kinds, it checked %,d operations, %,d events and %,d locks, and found %d violations.
                 Writes paused for at most %.1f s. The files of a minority are damaged again and again, and members repaired themselves
                 %d times without a command. A repair of an undamaged member is a violation.

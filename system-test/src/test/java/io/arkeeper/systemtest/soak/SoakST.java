@@ -44,6 +44,8 @@ final class SoakST {
             pair(Fault.DAMAGE_RUNNING, Fault.CUT_POWER_FOLLOWER, 300),
             pair(Fault.DAMAGE_STOPPED, Fault.CUT_POWER_ALL, 300),
             healed(Fault.WIPE, 100),
+            healed(Fault.OLD_VOLUME, 5_000), // long enough for an election
+            healed(Fault.SCALE_TO_ONE, 5_000),
             healed(Fault.ROLL, 100),
             rescaled(5, 1, 800),
             healed(Fault.CONFIG, 100),

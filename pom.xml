@@ -5,7 +5,7 @@
 
     <groupId>io.arkeeper</groupId>
     <artifactId>arkeeper</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
     <packaging>pom</packaging>
     <name>Arkeeper</name>
     <description>Highly available Apache ZooKeeper on Kubernetes, for places the internet does not reach.</description>
@@ -675,7 +675,7 @@
                                 <compilerArgs combine.children="append">
                                     <arg>-XDcompilePolicy=simple</arg>
                                     <arg>--should-stop=ifError=FLOW</arg>
-                                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.arkeeper.core.election,io.arkeeper.core.start</arg>
                                 </compilerArgs>
                                 <annotationProcessorPaths>
                                     <path>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.arkeeper</groupId>
         <artifactId>arkeeper</artifactId>
-        <version>0.6.0</version>
+        <version>0.7.0</version>
     </parent>
     <artifactId>arkeeper-member</artifactId>
     <name>Arkeeper member</name>
@@ -59,6 +59,11 @@
             <groupId>org.bouncycastle</groupId>
             <artifactId>bcprov-jdk18on</artifactId>
             <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+            <scope>provided</scope>
         </dependency>
     </dependencies>
 

@@ -85,7 +85,11 @@ public record LocalShell(Path directory, Path member) implements AutoCloseable {
     }
 
     InstanceDirectory instanceDirectory() {
-        return new StateHome(directory.resolve("arkeeper")).of("myzk");
+        return instanceDirectory("myzk");
+    }
+
+    InstanceDirectory instanceDirectory(String name) {
+        return new StateHome(directory.resolve("arkeeper")).of(name);
     }
 
     /** Of the members that answer. */

@@ -3,9 +3,13 @@ package io.arkeeper.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.local.StateHome;
+import io.arkeeper.core.Cause;
+import io.arkeeper.core.report.MemberReport;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +32,7 @@ final class OldVolumesST {
     @BeforeEach
     void start() throws Exception {
         ensemble = TestEnsemble.started(
-                new StateHome(root.resolve("arkeeper")).of("zk").root(), 3);
+                new LocalShell(root).instanceDirectory("zk").root(), 3);
         ensemble.pods().publish(TestRelease.SUBNET);
         intact = ensemble.leader();
         List<String> followers =
@@ -87,11 +91,14 @@ final class OldVolumesST {
         String recover = "arkeeper recover zk --timeout 60 --lost " + intact;
 
         assertThat(shell.run(ExitCode.BAD_INPUT, recover)).contains("--accept-loss");
-        shell.run(recover + " --accept-loss");
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<String> command = executor.submit(() -> shell.run(recover + " --accept-loss"));
+            assertThat(epoch()).isGreaterThan(recorded);
+            ensemble.wipe(intact);
+            ensemble.pods().start(intact); // the command waits for all members
+            assertThat(command.get()).contains("all members serve again");
+        }
 
-        assertThat(epoch()).isGreaterThan(recorded);
-        ensemble.wipe(intact);
-        ensemble.pods().start(intact);
         ensemble.assertAllServe(old);
     }
 
@@ -106,6 +113,7 @@ final class OldVolumesST {
         ensemble.awaitVoters(3);
         ensemble.loseLeader();
         writeAndRecord();
+        long lastWrite = Children.lastZxid(ensemble.clients(), WRITTEN);
         long recorded = ensemble.awaitRecordOfTerm().epoch();
         ensemble.stopAll();
         for (String pod : ensemble.names()) {
@@ -116,7 +124,10 @@ final class OldVolumesST {
 
         ensemble.assertAllServe(old);
         assertThat(epoch()).isGreaterThan(recorded);
-        assertThat(new LocalShell(root).run("arkeeper doctor zk || true")).contains("record");
+        assertThat(ensemble.names())
+                .anySatisfy(pod -> assertThat(ensemble.ask(pod).flatMap(MemberReport::lostWrites))
+                        .hasValueSatisfying(loss -> assertThat(loss.upTo()).isGreaterThanOrEqualTo(lastWrite)));
+        assertThat(new LocalShell(root).run("arkeeper doctor zk || true")).contains("gone back in time");
     }
 
     private void copyOneVolumeAndStopTheLaggingMember() throws Exception {
@@ -142,6 +153,7 @@ final class OldVolumesST {
         ensemble.assertNoneServes(stale);
         for (String pod : stale) {
             assertThat(ensemble.awaitReason(pod, "record")).contains(intact);
+            assertThat(ensemble.ask(pod).flatMap(MemberReport::cause)).contains(Cause.BEHIND_RECORD);
         }
     }
 

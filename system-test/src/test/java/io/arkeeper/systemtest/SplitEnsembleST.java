@@ -51,7 +51,7 @@ final class SplitEnsembleST {
     @Test
     void afterKubectlScaleTheFirstMemberJoinsWithAnEmptyVolume() throws Exception {
         try (StatefulSetApi api = new StatefulSetApi(root, 1);
-                TestEnsemble ensemble = startOneMember(api)) {
+                TestEnsemble ensemble = startOneMember(root, api)) {
             ZnodeDump written = kubectlScaleToThree(ensemble, api);
             ensemble.stop(FIRST);
             ensemble.wipe(FIRST);
@@ -66,7 +66,7 @@ final class SplitEnsembleST {
     @Test
     void afterKubectlScaleAnEmptyFirstMemberWaitsForTheOthers() throws Exception {
         try (StatefulSetApi api = new StatefulSetApi(root, 1);
-                TestEnsemble ensemble = startOneMember(api)) {
+                TestEnsemble ensemble = startOneMember(root, api)) {
             ZnodeDump written = kubectlScaleToThree(ensemble, api);
             ensemble.stopAll();
             ensemble.wipe(FIRST);
@@ -80,29 +80,32 @@ final class SplitEnsembleST {
         }
     }
 
-    /** The first member can learn of the others from nowhere, so it forms a new ensemble. */
+    /** The first member can learn of the others from nowhere, so it forms a new ensemble. An administrator must then choose. */
     @Test
     @Tag("long")
     void votersKeepTheirDataBesideANewEnsembleOfTheFirstMember() throws Exception {
-        try (StatefulSetApi api = new StatefulSetApi(root, 1);
-                TestEnsemble ensemble = startOneMember(api)) {
+        LocalShell shell = new LocalShell(root);
+        Path instance = shell.instanceDirectory("zk").root();
+        try (StatefulSetApi api = new StatefulSetApi(instance, 1);
+                TestEnsemble ensemble = startOneMember(instance, api)) {
+            ensemble.pods().publish(TestRelease.SUBNET);
             ZnodeDump written = kubectlScaleToThree(ensemble, api);
             ensemble.stopAll();
             ensemble.wipe(FIRST);
             ensemble.recordFile().delete();
-            api.fail();
+            api.setAvailable(false);
             ensemble.pods().start(FIRST);
             ensemble.awaitRole(FIRST, ServerRole.LEADER);
 
             ensemble.pods().start(SECOND);
             ensemble.assertNoneServes(List.of(SECOND));
             ensemble.pods().start(THIRD);
+            ensemble.assertNoneServes(OTHERS);
+            OTHERS.forEach(pod -> ensemble.awaitReason(pod, "arkeeper member resync"));
+            api.setAvailable(true);
+            shell.run("arkeeper member resync %s zk --timeout 60".formatted(FIRST));
 
-            for (String pod : OTHERS) {
-                assertThat(ZnodeDump.of(ensemble.clientsOf(pod)).differencesFrom(written))
-                        .as("the znodes of %s", pod)
-                        .isEmpty();
-            }
+            ensemble.assertAllServe(written);
         }
     }
 
@@ -117,7 +120,7 @@ final class SplitEnsembleST {
             ensemble.pods().start(FIRST);
 
             ensemble.assertAllServe(written);
-            assertThat(ensemble.log(FIRST).substring(before)).doesNotContain("LEADING");
+            assertThat(ensemble.log(FIRST).substring(before)).doesNotContain("Peer state changed: leading");
         }
     }
 
@@ -156,8 +159,8 @@ final class SplitEnsembleST {
         ensemble.assertAllServe(written);
     }
 
-    private TestEnsemble startOneMember(StatefulSetApi api) {
-        return TestEnsemble.started(root, 1, TestRelease.of(3).with(api.values()));
+    private static TestEnsemble startOneMember(Path instance, StatefulSetApi api) {
+        return TestEnsemble.started(instance, 1, TestRelease.of(3).with(api.values()));
     }
 
     /** The ConfigMap keeps {@code servers=1}. */

@@ -56,9 +56,9 @@ final class StatefulSetApi implements AutoCloseable {
         replicas = to;
     }
 
-    /** From now on, each response has the status 503. */
-    void fail() {
-        isAvailable = false;
+    /** While it is not available, each response has the status 503. */
+    void setAvailable(boolean available) {
+        isAvailable = available;
     }
 
     private void respond(HttpExchange exchange) throws IOException {

@@ -258,7 +258,7 @@ public sealed interface RecoveryPlan {
         /** A member with a proposed configuration in its log elects only with a majority of that one too. */
         private boolean wouldBeElected(DiskSummary candidate, List<DiskSummary> starting, EnsembleConfig config) {
             List<DiskSummary> voting = starting.stream()
-                    .filter(disk -> !disk.reachesBeyond(candidate))
+                    .filter(disk -> DiskSummary.BY_ELECTION.compare(disk, candidate) <= 0)
                     .toList();
             List<MemberId> ids = voting.stream().map(DiskSummary::id).toList();
             return (config.isVoter(candidate.id())

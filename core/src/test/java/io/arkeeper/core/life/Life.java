@@ -45,6 +45,12 @@ final class Life {
         return life;
     }
 
+    /** As with {@code rbac.create=false}, and so without a record. */
+    Life withoutPermissions() {
+        api = Api.REFUSES;
+        return this;
+    }
+
     Life copy() {
         Life copy = new Life(new ArrayList<>(pods), promises.copy());
         copy.pods.replaceAll(Pod::copy);

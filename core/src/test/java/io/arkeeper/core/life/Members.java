@@ -194,7 +194,6 @@ final class Members {
         pod.enter(Phase.ELECTING);
         life.promises.onServerStart(life, pod);
         pod.record = life.readableRecord()
-                .filter(_ -> rules.readsRecord())
                 .filter(record -> record.real().concerns(Volume.id(pod.volume.ensemble()), config.newest()));
         Config newest = Config.of(config.newest());
         pod.volume = pod.volume.with(pod.record

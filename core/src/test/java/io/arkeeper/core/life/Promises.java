@@ -126,6 +126,7 @@ final class Promises implements Cloneable {
         for (Pod other : life.pods) {
             boolean isNewer = other.volume.config().version() > newest.version();
             if (isNewer
+                    && isPeer(pod, other)
                     && other.volume.holdsData()
                     && pod.hears(other)
                     && other.volume.ensemble() == pod.volume.ensemble()) {
@@ -168,6 +169,10 @@ final class Promises implements Cloneable {
     void onElected(Life life, Pod leader, int voters) {
         isExcused |= formsAgain(life, leader);
         long missing = acknowledged & ~leader.volume.entries();
+        if (missing != 0 && !isExcused && (voters & life.set(pod -> !pod.volume.hasDatabase())) != 0) {
+            throw new Violation(
+                    "%s leads without an acknowledged write", leader); // an empty volume knows that it is one
+        }
         if (missing == 0 || isExcused) {
             return;
         }

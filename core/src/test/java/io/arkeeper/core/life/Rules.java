@@ -28,10 +28,6 @@ interface Rules {
         return starting.decide(answers);
     }
 
-    default boolean readsRecord() {
-        return true;
-    }
-
     default boolean counts(RecordGuard guard, Progress own, Progress candidate) {
         return guard.counts(own, candidate);
     }

@@ -23,6 +23,7 @@ import io.arkeeper.core.start.StartDecision.ServerConfig;
 import io.arkeeper.core.start.StartDecision.SetAside;
 import io.arkeeper.core.start.StartDecision.Wait;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -88,6 +89,11 @@ public record Starting(MemberIdentity self, DiskFinding own, boolean hasDatabase
             ordinals(Math.min(count, MOST_VOTERS)).forEach(ids::add);
         }
         return ids;
+    }
+
+    /** The ids that a voter can have. */
+    public static List<MemberId> possibleVoters() {
+        return ordinals(MOST_VOTERS).toList();
     }
 
     private static Stream<MemberId> ordinals(int count) {

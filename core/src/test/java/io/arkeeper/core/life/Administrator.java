@@ -9,6 +9,7 @@ import io.arkeeper.core.recovery.DiskSummary;
 import io.arkeeper.core.recovery.OperatorChoices;
 import io.arkeeper.core.recovery.RecoveryPlan;
 import io.arkeeper.core.recovery.Unapplied;
+import io.arkeeper.core.start.Starting;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -57,9 +58,7 @@ record Administrator(Members members) {
         for (Pod pod : life.pods.reversed()) {
             boolean hasRival = Volume.id(pod.volume.ensemble())
                     .filter(own -> SameEnsembleCheck.hasRival(
-                            pod.identity(),
-                            own,
-                            life.answersTo(pod, Config.topology(life.servers).wanted())))
+                            pod.identity(), own, life.answersTo(pod, Starting.possibleVoters())))
                     .isPresent();
             boolean isLockedOut =
                     life.set(leader -> leader.phase == Phase.LEADING && hasForgottenHistory(pod, leader)) != 0;

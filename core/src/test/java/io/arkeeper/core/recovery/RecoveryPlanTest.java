@@ -176,6 +176,28 @@ final class RecoveryPlanTest {
                         Refuse.class, refuse -> assertThat(refuse.kind()).isEqualTo(Why.NOTHING_LEFT));
     }
 
+    @Test
+    void volumesBehindTheRecordNeedTheSilentVoterDeclaredLostAndTheLossAccepted() {
+        DiskSummary best = disk(1, 3, 1, E1 + 5, E1 + 5, true);
+        SortedMap<String, DiskReport> members =
+                members(data(0, E1 + 3), new Holds(best, false, true, Optional.empty()), DOWN);
+
+        assertThat(((Refuse) plan(members, NO_CHOICES)).why()).endsWith("add --lost zk-2");
+        assertThat(((Refuse) plan(members, lost("zk-2"))).why()).contains("record", "--accept-loss");
+        assertThat(((Reform) plan(members, new OperatorChoices(Optional.empty(), true, Set.of("zk-2")))).from())
+                .isEqualTo(best);
+    }
+
+    @Test
+    void aMajorityIsNoQuorumIfAProposedConfigurationHasLostItsOwn() {
+        DiskSummary best = disk(2, 3, 1, E1 + 5, E1 + 5, true);
+        EnsembleConfig withoutSecond = config(3).without(MemberId.ofOrdinal(1)).atVersion(E1 + 5);
+        DiskReport proposing = new Holds(best, false, false, Optional.of(withoutSecond));
+
+        assertThat(plan(members(EMPTY, data(1, E1 + 4), proposing), NO_CHOICES)).isInstanceOf(Reform.class);
+        assertThat(plan(members(data(0, E1 + 4), EMPTY, proposing), NO_CHOICES)).isInstanceOf(Refuse.class);
+    }
+
     private static DiskSummary observing(long zxid) {
         return new DiskSummary(
                 MemberId.ofObserver(0),

@@ -24,6 +24,7 @@ import io.arkeeper.core.recovery.Resync;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.start.Starting;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.config.Versions;
 import io.arkeeper.member.disk.DiskOrder;
@@ -165,7 +166,7 @@ public final class Repair {
     }
 
     private Verdict withQuorum(SortedMap<MemberId, PeerReport> peers) {
-        if (hasRival(peers)) {
+        if (hasRival()) {
             return Verdict.yes("moves its data aside, and joins the other ensemble");
         }
         Map<MemberId, MemberId> serving = new TreeMap<>();
@@ -185,14 +186,13 @@ public final class Repair {
                 : Verdict.no("%s (%s)".formatted(verdict.reason(), silence));
     }
 
-    /** Two ensembles with a quorum each wait for this choice, so neither needs to serve. */
-    private boolean hasRival(SortedMap<MemberId, PeerReport> peers) {
-        SortedMap<MemberId, PeerStatement> statements = new TreeMap<>();
-        peers.forEach((id, peer) -> statements.put(id, peer.statement()));
+    /** Two ensembles with a quorum each wait for this choice, so neither needs to serve. The values may name neither. */
+    private boolean hasRival() {
         return context.status()
                 .get()
                 .ensemble()
-                .filter(own -> SameEnsembleCheck.hasRival(context.self(), own, statements))
+                .filter(own -> SameEnsembleCheck.hasRival(
+                        context.self(), own, context.questions().ask(Starting.possibleVoters())))
                 .isPresent();
     }
 

@@ -251,7 +251,7 @@ public class GuardedPeer extends QuorumPeer {
      */
     private void acceptUsedEpoch(long ofConfig) throws IOException {
         long used = Math.max(ofConfig, parts.options().votes().usedEpoch().orElse(0L));
-        if (used > Math.max(0, getAcceptedEpoch())) {
+        if (used > 0 && used > getAcceptedEpoch()) {
             setAcceptedEpoch(used);
         }
     }

@@ -48,13 +48,13 @@ Usage: chroots.properties: | {{- include "zookeeper.chroots" . | nindent 4 }}
 {{- end -}}
 
 {{/*
-Where members look for the claims of another chart before they form an ensemble, as JSON; {} with startEmpty. They look
-by the release's labels only where zookeeper.problems.earlierData does, because that needs the permission to list all claims.
+Where members look for the claims of another chart before they form an ensemble, as JSON; {} with startEmpty, and with
+ephemeral, whose members would wait at each restart of all pods. They look by the release's labels only where zookeeper.problems.earlierData does, because that needs the permission to list all claims.
   {claim: data-myzk-zookeeper-0}, as a dependency→{claim: data-myzk-zookeeper-0, release: myzk}
 */}}
 {{- define "zookeeper.claimSearch" -}}
 {{- $search := dict -}}
-{{- if not .Values.startEmpty -}}
+{{- if not (or .Values.startEmpty .Values.ephemeral) -}}
 {{- $_ := set $search "claim" (printf "data-%s-0" (include "arkeeper.fullname" .)) -}}
 {{- if .derived.mayReplace -}}
 {{- $_ := set $search "release" .Release.Name -}}

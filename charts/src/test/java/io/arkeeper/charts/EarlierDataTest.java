@@ -109,6 +109,15 @@ class EarlierDataTest {
                 .isEqualTo(BY_NAME + "release=myzk\n");
     }
 
+    /** Their data are gone at each restart of all pods, so an old claim would stop them each time. */
+    @Test
+    void ephemeralMembers_lookForNoClaim() throws Exception {
+        Manifest rendered = InProcessHelm.HELM.render(MYZK.with("ephemeral: true"));
+
+        assertThat(rendered.at(CONFIG, "data").getAsJsonObject().keySet()).doesNotContain(FILE);
+        assertThat(rulesForClaims(rendered)).isEmpty();
+    }
+
     private static List<JsonElement> rulesForClaims(Manifest rendered) {
         return rendered.at("Role/myzk-zookeeper", "rules").getAsJsonArray().asList().stream()
                 .filter(rule -> rule.toString().contains("persistentvolumeclaims"))

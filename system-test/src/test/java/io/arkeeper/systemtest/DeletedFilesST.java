@@ -262,6 +262,7 @@ final class DeletedFilesST {
 
             assertThat(data.resolve("member.json")).hasContent(note);
             assertThat(data.resolve("data/myid")).hasContent("1");
+            assertThat(data.resolve("conf/zoo.cfg.dynamic.100000000")).content().startsWith("server.1=");
             ensemble.pods().start(pod);
             ensemble.awaitStart(List.of(pod));
             assertThat(Children.at(ensemble.clients(), "/app")).isEqualTo(30);

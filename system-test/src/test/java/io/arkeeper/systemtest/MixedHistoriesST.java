@@ -2,6 +2,7 @@ package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.ServerRole;
@@ -147,6 +148,43 @@ final class MixedHistoriesST {
 
         ensemble.awaitRole(FIRST, ServerRole.LEADER);
         assertThat(ensemble.member(FIRST).requiredNumber("epoch")).isGreaterThan(epochOfConfig);
+    }
+
+    @Test
+    void aMemberStopsWaitingOnceTheOtherEnsembleIsScaledAway() throws Exception {
+        start(3);
+        replaceByAnEnsembleOfTheFirst();
+        ensemble.scale(3);
+        ensemble.stop(FIRST);
+        OTHERS.forEach(ensemble.pods()::start);
+        ensemble.awaitStart(OTHERS);
+        ensemble.pods().start(FIRST);
+        ensemble.awaitReason(FIRST, "only one may serve");
+
+        ensemble.scale(1);
+        OTHERS.forEach(pod -> ensemble.pods().kill(pod, false));
+
+        ensemble.awaitRole(FIRST, ServerRole.LEADER);
+    }
+
+    @Test
+    void undoingAScaleUpWithAnOldVolumeNeedsConsentToTheLoss() throws Exception {
+        start(1);
+        ensemble.stop(FIRST);
+        ensemble.copyVolume(FIRST);
+        ensemble.scale(3);
+        ensemble.pods().start();
+        ensemble.awaitVoters(3);
+        write("/written");
+        ensemble.awaitRecord(Children.lastZxid(ensemble.clientsOf(FIRST), "/written"));
+        ensemble.stopAll();
+        ensemble.putBackVolume(FIRST);
+
+        ensemble.pods().start(FIRST);
+
+        ensemble.awaitReason(FIRST, "behind the ensemble's record");
+        assertThat(shell.run(ExitCode.BAD_INPUT, "arkeeper recover zk --lost %s --lost %s".formatted(SECOND, THIRD)))
+                .contains("--accept-loss");
     }
 
     private ZnodeDump replaceByAnEnsembleOfTheFirst() throws Exception {

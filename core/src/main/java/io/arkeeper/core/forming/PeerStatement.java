@@ -3,6 +3,7 @@ package io.arkeeper.core.forming;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.disk.DiskContent;
+import java.util.List;
 import java.util.Optional;
 
 /** What is known of a peer: its answer, or why there is none. A peer that does not answer never counts as empty. */
@@ -17,14 +18,25 @@ public sealed interface PeerStatement {
      * @param config the configuration it runs or would start with, if it has one
      * @param serving whether it serves clients as part of a quorum right now
      * @param ensemble the ensemble of its volume, or the id that its empty volume proposes; empty if that is unknown
+     * @param replaces the ids of the ensembles that a restore has replaced by its own; known only while it serves
      */
     record Answered(
             DiskContent content,
             int servers,
             Optional<EnsembleConfig> config,
             boolean serving,
-            Optional<EnsembleId> ensemble)
+            Optional<EnsembleId> ensemble,
+            List<String> replaces)
             implements PeerStatement {
+
+        public Answered(
+                DiskContent content,
+                int servers,
+                Optional<EnsembleConfig> config,
+                boolean serving,
+                Optional<EnsembleId> ensemble) {
+            this(content, servers, config, serving, ensemble, List.of());
+        }
 
         /** Whether it belongs to an ensemble that exists. */
         public boolean knowsOfAnEnsemble() {

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  *       stray volume never delays an ensemble, and two ensembles never begin to serve side by side.
  *   <li>If another ensemble serves and has no entry for this member, its data is outdated: the member moves it aside
  *       and joins as a new one. A voter never does that for a member of its own configuration, which may have formed
- *       that ensemble only because it had lost its volume.
+ *       that ensemble only because it had lost its volume, unless a restore has replaced the voter's ensemble.
  *   <li>Otherwise only an operator can know which ensemble is the right one, and the member waits.
  * </ol>
  *
@@ -116,8 +116,10 @@ public final class SameEnsembleCheck {
                 otherEnsembles.values().stream().filter(Answered::serving).toList();
         boolean one = serving.stream().map(Answered::ensemble).distinct().count() == 1;
         Optional<EnsembleConfig> theirs = newest(serving.stream().flatMap(answer -> answer.config().stream()));
+        boolean isRestored =
+                serving.stream().anyMatch(answer -> answer.replaces().contains(ensemble.value()));
         return one
-                        && (content.neverServed() || !listsMemberOfAnother(config))
+                        && (isRestored || content.neverServed() || !listsMemberOfAnother(config))
                         && theirs.filter(known -> !known.has(self.id())).isPresent()
                 ? new SetAside("this volume holds data of ensemble %s, but %s, which has no member %s"
                         .formatted(ensemble, byEnsemble(), self.podName()))

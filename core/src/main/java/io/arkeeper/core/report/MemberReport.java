@@ -33,6 +33,7 @@ import java.util.Optional;
  * @param applyFailure why it does not start; or, if it is not {@code BROKEN}, why its run before has ended
  * @param unreachable addresses of members that answer none of its connections; only with {@code rbac.markUnreachable}
  * @param healing empty before version 0.5.0
+ * @param replaces the IDs of the ensembles that restores have replaced by this one; only while it serves
  * @param lostWrites what the ensemble had lost when this process began to serve; reported for a day
  */
 public record MemberReport(
@@ -70,6 +71,7 @@ public record MemberReport(
         Optional<ApplyFailure> applyFailure,
         @Json(omitEmpty = true) List<String> unreachable,
         Optional<HealingReport> healing,
+        @Json(omitEmpty = true) List<String> replaces,
         Optional<LostWrites> lostWrites)
         implements JsonObject {
 

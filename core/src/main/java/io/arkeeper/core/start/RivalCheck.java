@@ -14,7 +14,7 @@ import java.util.SortedMap;
  * Decides whether a leader must give way, from the answers of the members that do not follow it. It can have begun to
  * lead while they were silent.
  *
- * <p>The decision holds only if the leader has the same configuration and still has its quorum <em>after</em> these
+ * <p>The leader must read its configuration, with no other one proposed, and confirm its quorum <em>after</em> these
  * answers. A leader that was just replaced hears of newer configurations too, and steps down by itself.
  */
 public final class RivalCheck {

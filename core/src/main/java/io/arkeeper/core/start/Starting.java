@@ -146,12 +146,15 @@ public record Starting(MemberIdentity self, DiskFinding own, boolean hasDatabase
 
     /**
      * The answers of this round, in which a silent member keeps the data of another ensemble that it reported before.
-     * Otherwise its restart would hand the service to the ensemble that waits for it.
+     * Otherwise its restart would hand the service to the ensemble that waits for it. One that was scaled away is
+     * forgotten.
      */
     public SortedMap<MemberId, PeerStatement> remembering(
             SortedMap<MemberId, PeerStatement> before, SortedMap<MemberId, PeerStatement> now) {
         SortedMap<MemberId, PeerStatement> answers = new TreeMap<>(now);
+        Set<MemberId> expected = expected();
         answers.replaceAll((id, peer) -> hasDatabase
+                        && expected.contains(id)
                         && peer instanceof Silent
                         && before.get(id) instanceof Answered last
                         && last.holdsDataOfOtherEnsembleThan(own.ensemble())

@@ -16,6 +16,7 @@ import io.arkeeper.core.forming.PeerStatement.Silent;
 import io.arkeeper.core.identity.SameEnsembleDecision.SetAside;
 import io.arkeeper.core.identity.SameEnsembleDecision.Start;
 import io.arkeeper.core.identity.SameEnsembleDecision.Wait;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -88,6 +89,14 @@ class SameEnsembleCheckTest {
         hear(1, serving(THEIRS, config(1, 0x100000000L)));
 
         assertThat(judge(3, THREE)).isInstanceOf(Wait.class);
+    }
+
+    @Test
+    void aVoterThatWasDownDuringARestoreMovesItsDataAside() {
+        List<String> replaced = List.of(OURS.orElseThrow().value());
+        hear(1, new Answered(DiskContent.DATA, 3, Optional.of(config(1, 0x900000000L)), true, THEIRS, replaced));
+
+        assertThat(judge(3, THREE)).isInstanceOf(SetAside.class);
     }
 
     @Test

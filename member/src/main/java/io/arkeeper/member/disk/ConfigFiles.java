@@ -15,6 +15,7 @@ import java.util.Optional;
 public final class ConfigFiles {
 
     private final DiskPaths paths;
+    private volatile Optional<String> zooCfg = Optional.empty();
 
     ConfigFiles(DiskPaths paths) {
         this.paths = paths;
@@ -39,11 +40,6 @@ public final class ConfigFiles {
         DurableFile.replace(paths.dynamicConfig(config), config.text());
     }
 
-    /** A change that is in the log, and that the member does not know to be committed. */
-    public Optional<EnsembleConfig> proposed() {
-        return VolumeFiles.read(paths.proposedConfig()).map(text -> EnsembleConfig.parse(0, text));
-    }
-
     /** Deletes each configuration whose version is higher, because the next start would take it. */
     void dropAfter(EnsembleConfig config) throws IOException {
         for (Path file : VolumeFiles.list(paths.conf(), DYNAMIC)) {
@@ -61,5 +57,21 @@ public final class ConfigFiles {
     /** Writes the static configuration, which is the same at every start unless the chart's values changed. */
     public void writeZooCfg(String text) {
         DiskFailures.writing(paths.root(), () -> DurableFile.replace(paths.zooCfg(), text));
+        zooCfg = Optional.of(text);
+    }
+
+    /**
+     * Writes the files again if they were deleted while the server ran. Otherwise ZooKeeper stores no later
+     * configuration, and the next start takes the voters of the values.
+     */
+    void restore(EnsembleConfig committed) throws IOException {
+        Optional<String> text = zooCfg.filter(_ -> Files.isDirectory(paths.dataDir()));
+        if (text.isPresent() && (Files.notExists(paths.zooCfg()) || Files.notExists(paths.dynamicConfig(committed)))) {
+            DurableFile.createFolders(paths.conf());
+            if (Files.notExists(paths.zooCfg())) {
+                DurableFile.replace(paths.zooCfg(), text.get());
+            }
+            write(committed);
+        }
     }
 }

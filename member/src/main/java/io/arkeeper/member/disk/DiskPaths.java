@@ -134,6 +134,10 @@ public record DiskPaths(Path root, Optional<Path> txnLog, boolean inPlace, Volum
         return root.resolve("adoption.json");
     }
 
+    Path askAgainMarker() {
+        return root.resolve("ask-again");
+    }
+
     Path nextEnsemble() {
         return root.resolve("next-ensemble");
     }

@@ -63,6 +63,20 @@ public final class JoinRecord {
         writing(() -> configs.dropAfter(joined));
     }
 
+    /** Makes the next start wait for the others' answers, because the short round of this one has missed them. */
+    public void markToAskAgain() {
+        writing(() -> DurableFile.replace(paths.askAgainMarker(), ""));
+    }
+
+    /** Whether the last process has called {@link #markToAskAgain}; true only once. */
+    public boolean takeMarkToAskAgain() {
+        boolean isMarked = VolumeFiles.exists(paths.askAgainMarker());
+        if (isMarked) {
+            writing(() -> Files.deleteIfExists(paths.askAgainMarker()));
+        }
+        return isMarked;
+    }
+
     /** Deletes the marker, and with it the vote of the empty database. */
     void takeVote() throws IOException {
         if (Files.deleteIfExists(paths.initializeMarker())) {

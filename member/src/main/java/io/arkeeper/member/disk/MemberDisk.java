@@ -1,5 +1,6 @@
 package io.arkeeper.member.disk;
 
+import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.member.common.DiskFailures;
@@ -106,9 +107,12 @@ public final class MemberDisk implements AutoCloseable {
         DiskFailures.writing(paths.root(), () -> notes.restoreMyid(self));
     }
 
-    /** Writes a deleted {@code member.json} and {@code myid} again, so that the next start still knows its ensemble. */
-    public void restoreNotes() {
-        DiskFailures.writing(paths.root(), notes::restore);
+    /** Writes a deleted {@code member.json}, {@code myid} and configuration again, so that the next start still knows its ensemble. */
+    public void restoreNotes(EnsembleConfig committed) {
+        DiskFailures.writing(paths.root(), () -> {
+            notes.restore();
+            configs.restore(committed);
+        });
     }
 
     public DiskPaths paths() {

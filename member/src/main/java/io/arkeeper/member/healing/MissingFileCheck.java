@@ -96,7 +96,7 @@ public final class MissingFileCheck implements AutoCloseable {
                 }
             }
             if (missing.isEmpty()) {
-                disk.restoreNotes();
+                disk.restoreNotes(live.config());
                 if (lacksNote) {
                     notes.restoreNoteBesideLog();
                 }

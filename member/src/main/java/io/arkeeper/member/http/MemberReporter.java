@@ -95,6 +95,7 @@ final class MemberReporter {
                         .map(running -> running.unreachable().addresses())
                         .orElse(List.of()),
                 Optional.of(member.healing().report(member.server().flatMap(EmbeddedServer::database))),
+                member.server().map(EmbeddedServer::replacedEnsembles).orElse(List.of()),
                 member.running().get().flatMap(RunningMember::lostWrites));
     }
 

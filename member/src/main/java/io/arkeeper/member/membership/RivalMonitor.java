@@ -28,7 +28,7 @@ public final class RivalMonitor implements AutoCloseable {
     private final Consumer<Rival> giveWay;
     private final Loop loop = new Loop("rival-check", INTERVAL, this::turn);
 
-    /** @param giveWay is called at most once */
+    /** @param giveWay ends the server */
     public RivalMonitor(
             MemberContext context,
             EmbeddedServer server,
@@ -54,11 +54,13 @@ public final class RivalMonitor implements AutoCloseable {
         absent.addAll(term.get().config().voters());
         server.leading(absent).ifPresent(leading -> absent.removeAll(leading.synced()));
         SortedMap<MemberId, PeerStatement> peers = context.questions().ask(absent);
-        Optional<Rival> rival =
-                RivalCheck.find(context.self(), ensemble.get(), term.get().config(), peers);
+        // A follower that synchronizes takes a proposed configuration for the committed one.
+        Optional<Rival> rival = server.leading(Set.of())
+                .filter(leading -> !leading.reconfiguring())
+                .flatMap(leading -> RivalCheck.find(context.self(), ensemble.get(), leading.config(), peers));
         if (rival.isPresent() && term.get().confirmQuorum()) {
-            close();
             giveWay.accept(rival.get());
+            close();
         }
     }
 

@@ -51,7 +51,8 @@ final class PeerAnswer {
                 report.servers().orElseThrow(),
                 report.config(),
                 report.ready(),
-                report.ensemble().or(report::proposal).map(EnsembleId::new));
+                report.ensemble().or(report::proposal).map(EnsembleId::new),
+                report.replaces());
         TlsState tls = report.tls()
                 .map(known -> new TlsState(known.wanted(), known.required()))
                 .orElse(TlsState.PLAIN);

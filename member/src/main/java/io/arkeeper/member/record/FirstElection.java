@@ -80,9 +80,9 @@ public final class FirstElection implements VoteGuard {
         return loss.filter(_ -> clock.instant().isBefore(servedAt.plus(LOSS_IS_REPORTED)));
     }
 
-    /** See {@link RecordGuard#obstacle}. */
+    /** See {@link RecordGuard#obstacle}. The quorum may be one of the configuration that the record has replaced. */
     public synchronized Optional<Obstacle> obstacle(EnsembleConfig current) {
-        return guard().flatMap(guard -> guard.obstacle(current));
+        return guard().flatMap(guard -> guard.obstacle(current).or(() -> guard.obstacle(config)));
     }
 
     private Optional<RecordGuard> guard() {

@@ -86,7 +86,11 @@ public final class Repair {
                 .put("config", config.map(EnsembleConfig::lines))
                 .put(
                         "proposed",
-                        disk.get().flatMap(own -> own.configs().proposed()).map(MemberReport::fieldsOf))
+                        context.status()
+                                .get()
+                                .server()
+                                .flatMap(ServerView::proposed)
+                                .map(MemberReport::fieldsOf))
                 .putAll(state().map(DatabaseReport::new)
                         .map(DatabaseReport::fields)
                         .orElse(Map.of()))

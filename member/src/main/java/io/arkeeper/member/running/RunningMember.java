@@ -18,6 +18,7 @@ import io.arkeeper.member.config.BindAddresses;
 import io.arkeeper.member.config.ChrootsFile;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.DiskOrder;
+import io.arkeeper.member.disk.JoinRecord;
 import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.RoomForCopy;
 import io.arkeeper.member.healing.EpochCheck;
@@ -84,6 +85,7 @@ public final class RunningMember implements AutoCloseable {
     private final MemberParts parts;
     private final CurrentStatus status;
     private final StopRequest stop;
+    private final JoinRecord entry;
     private final EmbeddedServer server;
     private final ServerWatch serverWatch;
     private final DiskWatch diskWatch;
@@ -125,6 +127,7 @@ public final class RunningMember implements AutoCloseable {
         this.parts = parts;
         status = context.status();
         stop = context.stop();
+        entry = disk.entry();
         RoomForCopy room = new RoomForCopy(disk.paths());
         VolumeKeeper volume = new VolumeKeeper(
                 disk.paths().database(),
@@ -149,7 +152,7 @@ public final class RunningMember implements AutoCloseable {
                         context::reports,
                         new IdentityNode(clients, self, parts.random())::agree)::find);
         serverWatch = new ServerWatch(
-                context, server, disk, recorder, firstElection, parts.adoption()::activity, this::endAsForeign);
+                context, server, disk.gauge(), recorder, firstElection, parts.adoption()::activity, this::endAsForeign);
         diskWatch = new DiskWatch(volume::check, disk.space()::ofEach, status, this::endForSpace);
         fileCheck = new FileCheck(parts.healing(), disk, server::database, parts.random());
         missingFiles = new MissingFileCheck(parts.healing(), disk, server::database);
@@ -250,6 +253,7 @@ public final class RunningMember implements AutoCloseable {
         }
         if (!stop.isGiven()) {
             server.endedDatabase().ifPresent(missingFiles::beforeExit);
+            foreign.ifPresent(_ -> entry.markToAskAgain());
             throw failure()
                     .orElseGet(() -> new MemberFailure(
                             MemberExit.UNEXPECTED,

@@ -14,7 +14,6 @@ import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.start.Restarting;
 import io.arkeeper.core.start.Starting;
 import io.arkeeper.member.common.Loop;
-import io.arkeeper.member.disk.MemberDisk;
 import io.arkeeper.member.disk.VolumeGauge;
 import io.arkeeper.member.peers.PeerQuestions;
 import io.arkeeper.member.record.FirstElection;
@@ -52,7 +51,6 @@ final class ServerWatch implements AutoCloseable {
     private final EmbeddedServer server;
     private final boolean isAlone;
     private final VolumeGauge gauge;
-    private final Supplier<Optional<EnsembleConfig>> proposed;
     private final EnsembleIdRecorder recorder;
     private final FirstElection firstElection;
     private final CurrentStatus status;
@@ -74,7 +72,7 @@ final class ServerWatch implements AutoCloseable {
     ServerWatch(
             MemberContext context,
             EmbeddedServer server,
-            MemberDisk disk,
+            VolumeGauge gauge,
             EnsembleIdRecorder recorder,
             FirstElection firstElection,
             Supplier<Optional<Obstacle>> adopting,
@@ -82,8 +80,7 @@ final class ServerWatch implements AutoCloseable {
         this.self = context.self();
         this.server = server;
         this.isAlone = context.settings().isAlone();
-        this.gauge = disk.gauge();
-        this.proposed = disk.configs()::proposed;
+        this.gauge = gauge;
         this.recorder = recorder;
         this.firstElection = firstElection;
         this.status = context.status();
@@ -176,7 +173,8 @@ final class ServerWatch implements AutoCloseable {
         SortedMap<MemberId, PeerStatement> peers =
                 questions.ask(isAlone ? List.of() : Starting.alwaysAsked(own, topology.get()));
         outlook = StoredNames.obstacle(config, topology.get(), self)
-                .orElseGet(() -> ElectionOutlook.explain(config, proposed.get(), self.id(), content, peers));
+                .orElseGet(() -> ElectionOutlook.explain(
+                        config, now.server().flatMap(ServerView::proposed), self.id(), content, peers));
         if (server.view()
                 .filter(view -> !view.serving() && view.config().equals(config))
                 .isPresent()) {

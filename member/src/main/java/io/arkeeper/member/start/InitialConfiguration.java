@@ -86,7 +86,8 @@ public final class InitialConfiguration {
         SortedMap<MemberId, PeerStatement> peers = new TreeMap<>();
         for (int asked = 0; !stop.isGiven(); asked++) {
             Starting starting = new Starting(self, found, disk.survey().hasDatabase(), topology.get(), sizes.voters());
-            peers = starting.remembering(peers, ask(starting, asked == 0));
+            peers = starting.remembering(
+                    peers, ask(starting, asked == 0 && !disk.entry().takeMarkToAskAgain()));
             StartDecision decision = starting.decide(peers);
             if (!starting.restarts() && !(decision instanceof Join)) {
                 sizes.refreshVoters();

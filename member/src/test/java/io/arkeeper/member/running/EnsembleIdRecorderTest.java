@@ -75,7 +75,8 @@ final class EnsembleIdRecorderTest {
     private Optional<ServerView> server() {
         EnsembleConfig config = EnsembleConfig.of(0, List.of());
         OptionalLong none = OptionalLong.empty();
-        return Optional.of(new ServerView(ServerRole.FOLLOWER, leader, serving, none, none, config, 0, 0, none));
+        return Optional.of(
+                new ServerView(ServerRole.FOLLOWER, leader, serving, none, none, config, Optional.empty(), 0, 0, none));
     }
 
     private static PeerStatement belongsTo(EnsembleId ensemble) {

@@ -49,7 +49,8 @@ final class LeaderIdentityTest {
 
     private Optional<EnsembleId> findAs(ServerRole role) {
         OptionalLong none = OptionalLong.empty();
-        ServerView view = new ServerView(role, Optional.of(SELF), true, none, none, THREE, 0, 0, none);
+        ServerView view =
+                new ServerView(role, Optional.of(SELF), true, none, none, THREE, Optional.empty(), 0, 0, none);
         return new LeaderIdentity(SELF, () -> Optional.of(view), () -> peers, AGREED::orElseThrow).find();
     }
 

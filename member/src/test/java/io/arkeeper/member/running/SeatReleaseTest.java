@@ -46,6 +46,7 @@ final class SeatReleaseTest {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 config,
+                Optional.empty(),
                 0,
                 0,
                 OptionalLong.empty());

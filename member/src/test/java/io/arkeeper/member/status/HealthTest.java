@@ -34,6 +34,7 @@ final class HealthTest {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 EnsembleConfig.of(0, List.of()),
+                Optional.empty(),
                 0,
                 0,
                 OptionalLong.empty());

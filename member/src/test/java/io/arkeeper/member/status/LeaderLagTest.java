@@ -73,6 +73,7 @@ final class LeaderLagTest {
                 OptionalLong.of(1),
                 OptionalLong.of(zxid),
                 EnsembleConfig.parse(1, "server.2=zk-1.zk:2888:3888:participant;2181"),
+                Optional.empty(),
                 0,
                 0,
                 OptionalLong.empty()));

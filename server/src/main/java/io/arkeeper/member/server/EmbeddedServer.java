@@ -354,6 +354,11 @@ public final class EmbeddedServer {
                 .orElse(List.of());
     }
 
+    /** The same, but empty unless this server serves. It waits for no lock. */
+    public List<String> replacedEnsembles() {
+        return servingServer().map(EmbeddedLeadership::predecessors).orElse(List.of());
+    }
+
     /** Whether this server leads and serves. */
     public boolean leads() {
         return servingLeader().isPresent();

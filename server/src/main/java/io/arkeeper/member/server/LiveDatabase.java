@@ -1,5 +1,6 @@
 package io.arkeeper.member.server;
 
+import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.healing.TreeDigests;
@@ -42,6 +43,11 @@ public final class LiveDatabase {
     /** Nothing is applied any more then. */
     public boolean hasEnded() {
         return !peer.isAlive();
+    }
+
+    /** The committed configuration, also after the server has ended. */
+    public EnsembleConfig config() {
+        return ServerViews.config(peer.getQuorumVerifier());
     }
 
     public long acceptedEpoch() throws IOException {

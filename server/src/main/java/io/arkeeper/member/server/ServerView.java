@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param epoch the current epoch
  * @param zxid the last transaction in its database
  * @param config the configuration it works with
+ * @param proposed a later one that is in its log, and that it does not know to be committed
  * @param connections clients connected now
  * @param znodes nodes in its database
  * @param differsSince the transaction after which its data first differed from the leader's; empty if they agree
@@ -25,6 +26,7 @@ public record ServerView(
         OptionalLong epoch,
         OptionalLong zxid,
         EnsembleConfig config,
+        Optional<EnsembleConfig> proposed,
         int connections,
         int znodes,
         OptionalLong differsSince) {

@@ -27,13 +27,17 @@ final class ServerViews {
 
     static ServerView of(GuardedPeer peer) {
         ZooKeeperServer server = peer.getActiveServer();
+        QuorumVerifier committed = peer.getQuorumVerifier();
         return new ServerView(
                 role(peer),
                 leader(peer),
                 peer.servingServer().isPresent(),
                 epoch(peer),
                 server == null ? OptionalLong.empty() : zxid(server.getLastProcessedZxid()),
-                config(peer.getQuorumVerifier()),
+                config(committed),
+                Optional.ofNullable(peer.getLastSeenQuorumVerifier())
+                        .filter(next -> next.getVersion() > committed.getVersion())
+                        .map(ServerViews::config),
                 server == null ? 0 : server.getNumAliveConnections(),
                 server == null ? 0 : server.getZKDatabase().getNodeCount(),
                 peer.database().orElseThrow().tree().differsSince());

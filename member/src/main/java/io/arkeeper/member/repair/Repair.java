@@ -7,6 +7,7 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.disk.DiskFinding;
 import io.arkeeper.core.election.EnsembleRecord;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.core.forming.PeerStatement.Answered;
@@ -24,6 +25,7 @@ import io.arkeeper.core.recovery.Resync;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.AdoptionReport;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.core.start.Starting;
 import io.arkeeper.member.adopt.MemberAdoption;
 import io.arkeeper.member.config.Versions;
 import io.arkeeper.member.disk.DiskOrder;
@@ -41,8 +43,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -166,7 +170,7 @@ public final class Repair {
 
     private Verdict withQuorum(SortedMap<MemberId, PeerReport> peers) {
         if (hasRival(peers)) {
-            return Verdict.yes("moves its data aside, and joins the other ensemble");
+            return Verdict.yes("another ensemble has a quorum, and it joins that one");
         }
         Map<MemberId, MemberId> serving = new TreeMap<>();
         peers.forEach((id, peer) ->
@@ -185,10 +189,19 @@ public final class Repair {
                 : Verdict.no("%s (%s)".formatted(verdict.reason(), silence));
     }
 
-    /** Two ensembles with a quorum each wait for this choice, so neither needs to serve. */
+    /**
+     * Two ensembles with a quorum each wait for this choice, so neither needs to serve. After {@code kubectl scale},
+     * neither the values nor the configuration of a single server name the members of the other one.
+     */
     private boolean hasRival(SortedMap<MemberId, PeerReport> peers) {
         SortedMap<MemberId, PeerStatement> statements = new TreeMap<>();
         peers.forEach((id, peer) -> statements.put(id, peer.statement()));
+        if (!context.settings().isAlone()) {
+            Set<MemberId> further = new TreeSet<>(
+                    Starting.alwaysAsked(DiskFinding.NOTHING, context.topology().get()));
+            further.removeAll(peers.keySet());
+            statements.putAll(context.questions().ask(further));
+        }
         return context.status()
                 .get()
                 .ensemble()

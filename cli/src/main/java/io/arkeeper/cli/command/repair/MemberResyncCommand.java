@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
             "Have one member move its data aside and resync from the leader.",
             "",
             "For a member whose database is damaged. It does not vote until it is synced, so it refuses if the others"
-                    + " have no quorum without it, or if no member serves. Its old data stays on its volume"
+                    + " have no quorum without it, or if no member serves. A member of the wrong one of two ensembles"
+                    + " accepts, even as leader, if the other ensemble has a quorum. Its old data stays on its volume"
                     + " (set-aside/) until you delete it. Where room is short, old snapshots and logs that no start needs are deleted.",
             "",
             TargetOptions.RULE

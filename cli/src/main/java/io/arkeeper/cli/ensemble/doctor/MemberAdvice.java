@@ -51,9 +51,10 @@ public record MemberAdvice(String release, String pod, String log, boolean other
                 "its volume is empty, so it has no vote until it is synced from a leader: bring back the members or"
                         + " volumes it waits for";
             case OTHER_ENSEMBLE ->
-                ("its volume holds the data of another ensemble, which is not mixed with this one's: if the one that"
-                                + " serves is the right one, `arkeeper member resync %s %s` moves that data aside and"
-                                + " syncs it from the leader; if not, bring the volumes of the other one back")
+                ("its volume holds the data of another ensemble, which is not mixed with this one's: if its data are"
+                                + " the wrong ones, `arkeeper member resync %s %s` moves them aside, once the right"
+                                + " ensemble has a quorum; if they are the right ones, bring back the other volumes of its"
+                                + " ensemble, and resync the members of the wrong one")
                         .formatted(pod, release);
             case RESTORING -> "start the members that are down; they finish the restore without the command";
             case MIXED_ENSEMBLES ->
@@ -95,7 +96,8 @@ public record MemberAdvice(String release, String pod, String log, boolean other
                         "its log's last line names the setting: correct the values and run `upgrade`";
                     case FOREIGN_DISK ->
                         "its log's last line says whether a volume is another member's, or is empty or missing: give each"
-                                + " claim its own volume back, or, for restored copies, set restoredFrom as the log says";
+                                + " claim its own volume back, or, for restored copies, set restoredFrom as the log says."
+                                + " If that line has \"restarts, to\", wait: the member then joins, or says what it waits for";
                     case DISK_FULL -> MORE_SPACE;
                     case DISK_NOT_WRITABLE ->
                         "its log's last line names the error: after an I/O error, or if the volume is read-only, repair its storage;"

@@ -178,7 +178,7 @@ final class PodAdvice {
         }
         return Optional.of(READ_LOG
                         + " (this command could not, or may not get pods/log); if it ends with OutOfMemoryError, raise heap,"
-                        + " otherwise it says whose volume this is")
+                        + " otherwise it says what is wrong with the volume")
                 .filter(_ -> last.isAmbiguous());
     }
 }

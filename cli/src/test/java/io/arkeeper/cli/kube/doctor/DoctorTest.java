@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.arkeeper.cli.ensemble.doctor.Finding;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
+import io.arkeeper.cli.ensemble.doctor.MemberAdvice;
 import io.arkeeper.cli.ensemble.doctor.Severity;
 import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.report.DiskUsage;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
@@ -191,6 +193,12 @@ final class DoctorTest {
     }
 
     @Test
+    void aMemberThatRestartsToAskTheOthersNeedsNoOtherVolume() {
+        assertThat(MemberAdvice.afterExit(Optional.of(MemberExit.FOREIGN_DISK), "read its log", true))
+                .contains("\"restarts, to\"");
+    }
+
+    @Test
     void aDamagedDatabase() {
         assertThat(examine(Snapshots.of(3)
                                 .silent(1)
@@ -325,9 +333,10 @@ final class DoctorTest {
                         new Said(
                                 "myzk-zookeeper-0: %s.".formatted(reason),
                                 "its volume holds the data of another ensemble, which is not mixed with this one's: if"
-                                        + " the one that serves is the right one, `arkeeper member resync"
-                                        + " myzk-zookeeper-0 myzk -n prod` moves that data aside and syncs it from the leader;"
-                                        + " if not, bring the volumes of the other one back"),
+                                        + " its data are the wrong ones, `arkeeper member resync"
+                                        + " myzk-zookeeper-0 myzk -n prod` moves them aside, once the right ensemble has a quorum;"
+                                        + " if they are the right ones, bring back the other volumes of its ensemble, and resync"
+                                        + " the members of the wrong one"),
                         new Said(
                                 "The volumes belong to different ensembles: myzk-zookeeper-1, myzk-zookeeper-2 of"
                                         + " 00000000000000f1; myzk-zookeeper-0 of 00000000000000f2.",

@@ -11,6 +11,7 @@ export function health({ result, error }) {
                 ? state('good', t('Serving'), t('All is well'))
                 : state('warning', t('Degraded'), t('Serving, but not with all members'));
         case 3:
+            if (result.leaders) return state('critical', t('Degraded'), t('More than one member leads'));
             return result.canLose > 0
                 ? state('critical', t('Degraded'), t('A member has failed to apply a transaction'))
                 : state('warning', t('No spare'), t('Serving, but the next loss stops writes'));

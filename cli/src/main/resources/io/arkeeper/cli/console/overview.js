@@ -15,7 +15,7 @@ function Verdict({ status, findings }) {
     if (level === 'good' && (worst === 'critical' || worst === 'warning')) [level, headline] = [worst, t('Serving, but something needs attention')];
     if (level === 'good' && (findings.error || !findings.result)) headline = t('Serving');
     const now = status.result;
-    const sentence = language !== 'en' && now?.leader
+    const sentence = language !== 'en' && now?.leader && !now.leaders
         ? t('{0} leads; {1} of {2} voters serve, and {3} may fail.', now.leader, now.serving, now.voters, now.canLose)
         : now?.sentence;
     return html`

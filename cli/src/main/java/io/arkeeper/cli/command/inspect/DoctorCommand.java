@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
         exitCodeList = {
             "0:serving, and can lose a member",
             "2:a name, options or a kubeconfig that cannot be used",
-            "3:serving, but the next loss stops writes",
+            "3:serving, but the next loss stops writes, two members lead, or a member has failed to apply a transaction",
             "4:no quorum",
             "5:not running, or not installed",
             "10:members did not answer in time although their pods are ready: whether there is a quorum is not known"

@@ -31,6 +31,8 @@ public enum FindingCode implements Labelled {
     DISK_SUSPECT(Severity.WARNING),
     MEMBER_REPAIRED(Severity.INFO),
     MIXED_ENSEMBLES(Severity.CRITICAL),
+    TWO_LEADERS(Severity.CRITICAL),
+    WRITES_LOST(Severity.WARNING),
     VOLUME_LOST(Severity.CRITICAL),
     SERVICE_WITHOUT_MEMBERS(Severity.CRITICAL),
     FOREIGN_SELECTOR(Severity.CRITICAL),

@@ -2,14 +2,17 @@ package io.arkeeper.cli.ensemble.doctor;
 
 import io.arkeeper.cli.ensemble.health.EnsembleHealth;
 import io.arkeeper.cli.ensemble.health.MembershipChange;
+import io.arkeeper.cli.ensemble.health.Split;
 import io.arkeeper.cli.ensemble.health.UnansweredVoters;
 import io.arkeeper.cli.text.Plural;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.recovery.ApplyFailure;
 import io.arkeeper.core.report.DiskUsage;
+import io.arkeeper.core.report.LostWrites;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,12 +38,15 @@ public final class MemberChecks {
             EnsembleHealth health,
             Optional<MembershipChange> change) {
         HealingChecks healing = new HealingChecks(release, members);
-        List<Finding> findings = new ArrayList<>(healing.findings(health));
+        List<Finding> findings = new ArrayList<>();
+        health.split().map(split -> twoLeaders(release, split)).ifPresent(findings::add);
+        findings.addAll(healing.findings(health));
+        lostWrites(release, members).ifPresent(findings::add);
         boolean namesGroups = healing.groups().isPresent(); // which say more than a difference from the leader
         members.forEach((pod, member) -> ofOne(release, pod, member)
                 .filter(found -> !namesGroups || found.code() != FindingCode.DATA_DIFFER)
                 .forEach(findings::add));
-        configurations(members).ifPresent(findings::add);
+        configurations(members).filter(_ -> health.split().isEmpty()).ifPresent(findings::add);
         change.map(known -> FindingCode.MEMBERSHIP_CHANGING.found(
                         "%s: %s.".formatted(known.numbers(), known.step()),
                         "wait while members join or leave; `status --watch` shows the progress"))
@@ -141,6 +147,32 @@ public final class MemberChecks {
 
     private static Finding about(FindingCode code, String pod, String what, String advice) {
         return code.foundAt(pod, "%s: %s.".formatted(pod, what), advice);
+    }
+
+    private static Finding twoLeaders(String release, Split split) {
+        String resync = "`arkeeper member resync POD %s`".formatted(release);
+        return FindingCode.TWO_LEADERS.found(
+                split.sentence(),
+                split.outdated()
+                        .map(side -> ("%1$s has an older configuration, and gives way once it hears of the newer one:"
+                                        + " check that it reaches the others and the API server. If it still leads, restart %1$s,"
+                                        + " then run %2$s for %3$s to move the data aside that the others lack")
+                                .formatted(side.leader().name(), resync, String.join(", ", side.pods())))
+                        .orElse(
+                                ("they are different ensembles: compare their data with `export --member POD`, then run %s"
+                                                + " for each member of the wrong one, which moves its data aside")
+                                        .formatted(resync)));
+    }
+
+    private static Optional<Finding> lostWrites(String release, Map<String, MemberReport> members) {
+        return members.values().stream()
+                .flatMap(member -> member.lostWrites().stream())
+                .max(Comparator.comparingLong(LostWrites::upTo))
+                .map(loss -> FindingCode.WRITES_LOST.found(
+                        "Acknowledged writes are missing, because %s.".formatted(loss.sentence()),
+                        ("if there is a backup, it may hold them: `arkeeper backup list %s` shows what can be restored."
+                                        + " Tell the applications' owners; members report this for a day, or until they restart")
+                                .formatted(release)));
     }
 
     private static Optional<Finding> configurations(Map<String, MemberReport> members) {

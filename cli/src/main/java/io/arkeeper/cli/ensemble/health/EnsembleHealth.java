@@ -23,9 +23,16 @@ import java.util.stream.Collectors;
  * @param observers how many members have no vote
  * @param observing how many of these serve clients
  * @param adopting whether members take over an old ensemble and have not switched
+ * @param split present if further members lead a quorum
  */
 public record EnsembleHealth(
-        Optional<MemberReport> leader, int voters, int serving, int observers, int observing, boolean adopting) {
+        Optional<MemberReport> leader,
+        int voters,
+        int serving,
+        int observers,
+        int observing,
+        boolean adopting,
+        Optional<Split> split) {
 
     /**
      * The health, judged by the newest configuration any of the members knows.
@@ -50,7 +57,8 @@ public record EnsembleHealth(
                 common(voting, serving),
                 observers.size(),
                 common(observers, serving),
-                members.stream().anyMatch(MemberReport::isAdopting));
+                members.stream().anyMatch(MemberReport::isAdopting),
+                Split.of(members));
     }
 
     /** The newest configuration that any of the members knows. */
@@ -82,9 +90,9 @@ public record EnsembleHealth(
         return leader.isPresent() && serving >= majority();
     }
 
-    /** How many voters can fail before writes stop. */
+    /** How many voters can fail before writes stop. None of a split ensemble, whose members hold different data. */
     public int canLose() {
-        return hasQuorum() ? serving - majority() : 0;
+        return hasQuorum() && split.isEmpty() ? serving - majority() : 0;
     }
 
     public boolean canLoseOne() {
@@ -101,6 +109,9 @@ public record EnsembleHealth(
     }
 
     private String quorum() {
+        if (split.isPresent()) {
+            return split.get().sentence();
+        }
         if (adopting && leader.isEmpty()) {
             return "No quorum of its own yet: %d of %s following an old ensemble; 'arkeeper adopt' switches."
                     .formatted(serving, Plural.of(voters, "member"));

@@ -2,6 +2,7 @@ package io.arkeeper.cli.ensemble.status;
 
 import io.arkeeper.cli.ensemble.health.EnsembleHealth;
 import io.arkeeper.cli.ensemble.health.MembershipChange;
+import io.arkeeper.cli.ensemble.health.Split;
 import io.arkeeper.cli.ensemble.health.UnansweredVoters;
 import io.arkeeper.cli.ensemble.health.WantedMembers;
 import io.arkeeper.cli.failure.ExitCode;
@@ -37,6 +38,7 @@ public record QuorumStatus(
     Map<String, Object> toMap() {
         return new FieldWriter()
                 .put("leader", health.leader().map(MemberReport::name))
+                .put("leaders", health.split().map(Split::leaders))
                 .put("voters", health.voters())
                 .put("serving", health.serving())
                 .put("majority", health.majority())

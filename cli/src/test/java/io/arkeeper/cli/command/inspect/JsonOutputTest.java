@@ -55,6 +55,10 @@ final class JsonOutputTest {
                 .report(Optional.of(new ExternalAccess(Optional.of("192.0.2.1:2281"), true, List.of("A limit."))));
         Set<String> printed = JsonFields.of(inCluster.toMap());
         printed.addAll(JsonFields.of(LocalStatusTest.troubled().toMap()));
+        printed.addAll(JsonFields.of(
+                new ClusterStatus(Snapshots.of(3).member(0, Views.leads(1, 1)).take())
+                        .report()
+                        .toMap()));
 
         assertThat(printed)
                 .isEqualTo(ManualPage.of("api-and-formats.md")

@@ -22,6 +22,14 @@ final class ClusterStatusTest {
     }
 
     @Test
+    void twoLeadersAreNamed_andTheExitCodeIsNotZero() throws Exception {
+        Map<String, Object> map = JSON.std.mapFrom(JSON.std.asString(
+                status(Snapshots.of(3).member(0, Views.leads(1, 1))).toMap()));
+
+        assertThat(map).containsEntry("leaders", List.of(pod(0), pod(2))).containsEntry("exitCode", 3);
+    }
+
+    @Test
     void aHealthyEnsemble() {
         StatusReport status = status(Snapshots.of(3));
 

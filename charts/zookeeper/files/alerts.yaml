@@ -16,6 +16,12 @@ alerts:
     # A member serves only while it has a leader. So a leader that Prometheus cannot scrape does not fire this.
     expr: absent($serving)
     summary: No member serves, so clients can neither read nor write.
+  - alert: ZooKeeperHasTwoLeaders
+    severity: critical
+    for: 1m
+    # A leader that was replaced steps down within seconds.
+    expr: count(max by (pod) (arkeeper_role{$members, role="leader"}) and on (pod) arkeeper_ready{$members} == 1) > 1
+    summary: More than one member serves as leader, so clients see different data.
   - alert: ZooKeeperCannotLoseAMember
     severity: critical
     for: 5m

@@ -15,6 +15,17 @@ groups:
         annotations:
           summary: "No member serves, so clients can neither read nor write."
           runbook: docs/runbooks.md#zookeeperhasnoleader
+      - alert: ZooKeeperHasTwoLeaders
+        expr: |-
+          count(max by (pod) (arkeeper_role{namespace="zk", pod=~"myzk-zookeeper-[0-9]+", role="leader"}) and on (pod) arkeeper_ready{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"} == 1) > 1
+        for: 1m
+        labels:
+          severity: "critical"
+          namespace: "zk"
+          ensemble: "myzk-zookeeper"
+        annotations:
+          summary: "More than one member serves as leader, so clients see different data."
+          runbook: docs/runbooks.md#zookeeperhastwoleaders
       - alert: ZooKeeperCannotLoseAMember
         expr: |-
           (count by (namespace, pod) (arkeeper_ready{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"} == 0)

@@ -28,6 +28,17 @@ spec:
           annotations:
             summary: "No member serves, so clients can neither read nor write."
             runbook: docs/runbooks.md#zookeeperhasnoleader
+        - alert: ZooKeeperHasTwoLeaders
+          expr: |-
+            count(max by (pod) (arkeeper_role{namespace="default", pod=~"myzk-zookeeper-[0-9]+", role="leader"}) and on (pod) arkeeper_ready{namespace="default", pod=~"myzk-zookeeper-[0-9]+"} == 1) > 1
+          for: 1m
+          labels:
+            severity: "critical"
+            namespace: "default"
+            ensemble: "myzk-zookeeper"
+          annotations:
+            summary: "More than one member serves as leader, so clients see different data."
+            runbook: docs/runbooks.md#zookeeperhastwoleaders
         - alert: ZooKeeperCannotLoseAMember
           expr: |-
             (count by (namespace, pod) (arkeeper_ready{namespace="default", pod=~"myzk-zookeeper-[0-9]+"} == 0)

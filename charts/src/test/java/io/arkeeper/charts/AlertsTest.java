@@ -30,7 +30,7 @@ class AlertsTest {
     }
 
     @Test
-    void onlyEightAlerts_areCritical() throws Exception {
+    void onlyNineAlerts_areCritical() throws Exception {
         assertThat(rules(MYZK.with(RULES)).values())
                 .filteredOn(rule -> rule.getAsJsonObject("labels")
                         .get("severity")
@@ -39,6 +39,7 @@ class AlertsTest {
                 .extracting(rule -> rule.get("alert").getAsString())
                 .containsExactly(
                         "ZooKeeperHasNoLeader",
+                        "ZooKeeperHasTwoLeaders",
                         "ZooKeeperCannotLoseAMember",
                         "ZooKeeperVolumeAlmostFull",
                         "ZooKeeperDataDiffer",

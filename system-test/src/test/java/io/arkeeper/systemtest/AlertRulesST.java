@@ -98,6 +98,17 @@ final class AlertRulesST {
             no pods, at 7m: HasNoLeader, MemberIsDown 0, MemberIsDown 1, MemberIsDown 2
             * down 0 90
 
+            at 3m: HasTwoLeaders
+            2 arkeeper_role{role="leader"} 1x90
+
+            a replaced leader steps down, at 2m:
+            0 arkeeper_role{role="leader"} 1 1 stale
+            2 arkeeper_role{role="leader"} _ 1x90
+
+            a second leader does not serve, at 3m:
+            2 arkeeper_role{role="leader"} 1x90
+            2 arkeeper_ready 0x90
+
             at 7m: VolumeAlmostFull 1
             1 arkeeper_disk_free_bytes{volume="/data"} 9x90
 
@@ -345,6 +356,7 @@ final class AlertRulesST {
             MEMBER.lines().map(line -> line.split(" ")).forEach(words -> samples.put(words[0], words[1]));
             ensemble.put(pod, samples);
         }
+        ensemble.get("0").put("arkeeper_role{role=\"leader\"}", "1x90");
         ensemble.get("0").put("synced_followers", (servers - 1) + "x90");
         return ensemble;
     }

@@ -171,7 +171,7 @@ public final class Repair {
 
     private Verdict withQuorum(SortedMap<MemberId, PeerReport> peers) {
         if (hasRival()) {
-            return Verdict.yes("moves its data aside, and joins the other ensemble");
+            return Verdict.yes("another ensemble has a quorum without it");
         }
         Map<MemberId, MemberId> serving = new TreeMap<>();
         peers.forEach((id, peer) ->

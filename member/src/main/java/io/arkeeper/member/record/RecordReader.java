@@ -2,6 +2,7 @@ package io.arkeeper.member.record;
 
 import io.arkeeper.core.election.EnsembleRecord;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -12,14 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the record. One that cannot be read within two seconds is no record.
+ * Reads the record. There is none if the API server is silent for two seconds, which its connection decides. A limit for
+ * the whole reading would also count the time that a starting member waits for a CPU, so that one is only a last resort.
  *
  * @param store empty if the member keeps no record
  */
-public record RecordReader(Optional<RecordStore> store) implements Supplier<Optional<EnsembleRecord>> {
+public record RecordReader(Optional<RecordStore> store, Duration limit) implements Supplier<Optional<EnsembleRecord>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordReader.class);
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    public RecordReader(Optional<RecordStore> store) {
+        this(store, Duration.ofSeconds(15));
+    }
 
     @Override
     public Optional<EnsembleRecord> get() {
@@ -29,11 +34,13 @@ public record RecordReader(Optional<RecordStore> store) implements Supplier<Opti
         FutureTask<RecordStore.Stored> reading = new FutureTask<>(store.get()::read);
         Thread.ofPlatform().daemon().name("read-record").start(reading);
         try {
-            return reading.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).record();
+            return reading.get(limit.toMillis(), TimeUnit.MILLISECONDS).record();
         } catch (ExecutionException e) {
-            LOG.info("goes on without the ensemble's record: {}", String.valueOf(e.getMessage()));
+            LOG.info(
+                    "goes on without the ensemble's record: {}",
+                    Objects.requireNonNullElse(e.getCause(), e).getMessage());
         } catch (TimeoutException e) {
-            LOG.info("goes on without the ensemble's record: no answer within {}s", TIMEOUT.toSeconds());
+            LOG.info("goes on without the ensemble's record: no answer within {}s", limit.toSeconds());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

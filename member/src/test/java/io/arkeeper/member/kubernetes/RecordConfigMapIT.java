@@ -11,6 +11,7 @@ import io.arkeeper.member.record.RecordStore.Stored;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +71,18 @@ final class RecordConfigMapIT {
         assertThat(asked).isEqualTo("PATCH " + PATH);
         assertThat(JSON.std.mapFrom(sent))
                 .isEqualTo(Map.of("metadata", Map.of("resourceVersion", "7"), "data", Map.of("record", "new")));
+    }
+
+    /** The kernel accepts the connections of an API server that is stopped. */
+    @Test
+    void aSilentApiServerHasNoRecord() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            URI uri = URI.create("http://127.0.0.1:" + silent.getLocalPort());
+            RecordConfigMap unanswered =
+                    new RecordConfigMap(new ApiServer(Optional.of(uri), serviceAccount), store.self());
+
+            assertThatIOException().isThrownBy(unanswered::read).withMessageContaining("timed out");
+        }
     }
 
     @ParameterizedTest

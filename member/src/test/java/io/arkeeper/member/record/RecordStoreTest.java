@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.arkeeper.member.record.RecordStore.Stored;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,8 @@ final class RecordStoreTest {
             public void replace(Stored before, String text) {}
         };
 
-        assertThat(new RecordReader(Optional.of(silent)).get()).isEmpty();
+        assertThat(new RecordReader(Optional.of(silent), Duration.ofMillis(100)).get())
+                .isEmpty();
 
         answer.complete(new Stored(RECORD, "1"));
         assertThat(new RecordReader(Optional.of(silent)).get()).isPresent();

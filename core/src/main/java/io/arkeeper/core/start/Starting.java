@@ -152,14 +152,19 @@ public record Starting(MemberIdentity self, DiskFinding own, boolean hasDatabase
     public SortedMap<MemberId, PeerStatement> remembering(
             SortedMap<MemberId, PeerStatement> before, SortedMap<MemberId, PeerStatement> now) {
         SortedMap<MemberId, PeerStatement> answers = new TreeMap<>(now);
-        Set<MemberId> expected = expected();
         answers.replaceAll((id, peer) -> hasDatabase
-                        && expected.contains(id)
+                        && hasPod(id)
                         && peer instanceof Silent
                         && before.get(id) instanceof Answered last
                         && last.holdsDataOfOtherEnsembleThan(own.ensemble())
                 ? new Answered(last.content(), last.servers(), last.config(), false, last.ensemble())
                 : peer);
         return answers;
+    }
+
+    private boolean hasPod(MemberId id) {
+        return pods instanceof Scale.Replicas(int count) && !id.isObserver()
+                ? id.ordinal() < count
+                : expected().contains(id);
     }
 }

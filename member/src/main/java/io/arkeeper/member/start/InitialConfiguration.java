@@ -89,7 +89,7 @@ public final class InitialConfiguration {
             peers = starting.remembering(
                     peers, ask(starting, asked == 0 && !disk.entry().takeMarkToAskAgain()));
             StartDecision decision = starting.decide(peers);
-            if (!starting.restarts() && !(decision instanceof Join)) {
+            if (!(decision instanceof Restart || decision instanceof Join)) {
                 sizes.refreshVoters();
                 if (starting.needsMoreAnswersFor(sizes.voters())) {
                     continue;

@@ -43,7 +43,7 @@ public final class CommandDistribution {
             "jdk.naming.dns",
             "jdk.unsupported");
 
-    private static final String LAYOUT = "6"; // increment it when the same inputs give another layer
+    private static final String LAYOUT = "7"; // increment it when the same inputs give another layer
     private static final String REHEARSAL = "io.arkeeper.cli.Rehearsal";
     private static final String TRUSTED = "picocli-"; // see the launcher
     private static final List<String> CACHES = List.of("bundle.aot", "cluster.aot", "help.aot");

@@ -48,7 +48,7 @@ final class JavaRuntime {
             "jdk.security.jgss",
             "jdk.unsupported"); // netty's Unsafe
 
-    private static final String LAYOUT = "4"; // increment it when the same inputs give another layer
+    private static final String LAYOUT = "5"; // increment it when the same inputs give another layer
 
     /** The package with the JDK's modules. */
     static final String DEBIAN_JDK = "openjdk-" + Jlink.FEATURE + "-jdk-headless";

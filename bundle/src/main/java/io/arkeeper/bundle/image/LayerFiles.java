@@ -50,13 +50,20 @@ final class LayerFiles {
     Layer write(String name, FileTree tree, BlobDirectory blobs, boolean reproducible) throws IOException {
         MessageDigest plain = Sha256.create();
         Descriptor descriptor = blobs.put(MediaType.LAYER_GZIP, out -> {
-            // At its usual level: the highest takes five times as long and saves 1 %. The header has no time and no
-            // name.
-            try (OutputStream gzip = new GZIPOutputStream(out, BUFFER)) {
+            try (OutputStream gzip = new Gzip(out)) {
                 writeTar(tree, new DigestOutputStream(gzip, plain));
             }
         });
         return new Layer(name, descriptor, Digest.finished(plain), reproducible);
+    }
+
+    /** Level 8 saves 0.7 % of the usual one in twice its time; the highest takes five times as long. The header has no time and no name. */
+    private static final class Gzip extends GZIPOutputStream {
+
+        Gzip(OutputStream out) throws IOException {
+            super(out, BUFFER);
+            def.setLevel(8);
+        }
     }
 
     private void writeTar(FileTree tree, OutputStream out) throws IOException {

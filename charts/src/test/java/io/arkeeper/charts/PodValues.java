@@ -92,6 +92,10 @@ final class PodValues {
                 example(
                         "ephemeral",
                         "ephemeral: true",
+                        "ConfigMap/myzk-zookeeper data[earlier-claims.properties]: {\"claim\":\"data-myzk-zookeeper-0\"} -> absent",
+                        "Role/myzk-zookeeper rules[2].resources[0]: persistentvolumeclaims -> services",
+                        "Role/myzk-zookeeper rules[2].resourceNames[0]: data-myzk-zookeeper-0 -> myzk-zookeeper-peers",
+                        "Role/myzk-zookeeper rules[3]: {\"apiGroups\":[\"\"],\"resources\":[\"services\"],\"resourceNames\":[\"myzk-zookeeper-peers\"],\"verbs\":[\"get\"]} -> absent",
                         CONTAINER + "env[8]: absent -> {\"name\":\"DATA_LIMIT_BYTES\",\"value\":\"53687091200\"}",
                         CONTAINER
                                 + "env[9]: absent -> {\"name\":\"POD_STORAGE_BYTES\",\"valueFrom\":{\"resourceFieldRef\":"

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.arkeeper.testing.TestAuthority;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class StatefulSetApi implements AutoCloseable {
         TestAuthority authority = new TestAuthority("kubernetes");
         Files.writeString(serviceAccount.resolve("token"), "test");
         Files.writeString(serviceAccount.resolve("ca.crt"), authority.certificate());
-        server = HttpsServer.create(new InetSocketAddress(ADDRESS, 0), 0);
+        server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral(ADDRESS), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(authority.context(authority.issue(ADDRESS))));
         server.setExecutor(executor);
         server.createContext("/", this::respond);

@@ -34,6 +34,7 @@ final class EnsembleLifeTest {
     private static final Set<Kind> AT_FIRST_START =
             EnumSet.of(SCALE_BY_VALUES, SCALE_BY_KUBECTL, RESTART, EMPTY_VOLUME);
 
+    @SuppressWarnings("ImmutableEnumChecker") // the functions keep no state
     enum World {
         ONE_VOTER(search -> search.eachSequence(Life.installed(1, 3), ALL, 3)),
         THREE_VOTERS(search -> search.eachSequence(Life.installed(3, 3), ALL, 3)),

@@ -77,7 +77,7 @@ final class Members {
         for (int round = 0; round < MOST_ROUNDS; round++) {
             boolean hasChanged = false;
             for (Step step : steps) {
-                boolean waits = hasChanged && step == steps.getLast();
+                boolean waits = hasChanged && step.equals(steps.getLast());
                 for (Pod pod : life.pods) {
                     hasChanged |= !waits && step.take().test(life, pod);
                 }

@@ -42,7 +42,7 @@ final class SeededSearch {
                 List<String> history = new ArrayList<>(List.of("seed " + seed, "install with servers=" + servers));
                 shortest.forEach(move -> history.add(move.text().get()));
                 history.add(replay(servers, shortest).orElseThrow());
-                return history;
+                return List.copyOf(history);
             }
         }
         return List.of();
@@ -90,7 +90,7 @@ final class SeededSearch {
         return new Move(() -> "zk-" + pod + " " + taken[0].text(), life -> {
             for (int offset = 0; offset < steps.size(); offset++) {
                 taken[0] = steps.get((first + offset) % steps.size());
-                if (!(isInGracePeriod && taken[0] == steps.getLast())
+                if (!(isInGracePeriod && taken[0].equals(steps.getLast()))
                         && taken[0].take().test(life, life.pod(pod))) {
                     return;
                 }

@@ -4,6 +4,7 @@ package io.arkeeper.core.life;
 @SuppressWarnings("serial") // it is never serialised
 final class Violation extends RuntimeException {
 
+    @SuppressWarnings("AnnotateFormatMethod") // core has no dependency for that annotation
     Violation(String format, Object... arguments) {
         super(format.formatted(arguments), null, false, false);
     }

@@ -169,7 +169,9 @@ final class DataFoldersTest {
     private Mounts mounts(String named, String anonymous) {
         List<String> users = List.of(named.split(" ", -1));
         return Mounts.parse(
-                Stream.of(("/data /datalog /var/lib/zookeeper %s %s".formatted(named, anonymous)).split(" ", -1))
+                Stream.of("/data /datalog /var/lib/zookeeper %s %s"
+                                .formatted(named, anonymous)
+                                .split(" ", -1))
                         .filter(point -> !point.isEmpty())
                         .distinct()
                         .map(point -> line(point, users.contains(point) ? "named" : "anonymous"))

@@ -87,11 +87,11 @@ final class LeaderLoopIT {
                 {"name":"zk-%2$d","namespace":"%s","statefulSet":"zk","ordinal":%d,"servers":3,"zookeeper":"%s",
                  "ready":true,"disk":{"content":"DATA"},"leader":1,"epoch":1}
                 """;
-        talks(1, body.formatted("test", 1, "3.8.4"));
-        talks(2, body.formatted("staging", 2, "3.10.0"));
         try (TestMember leader = TestMember.start(TestMember.settings(root, 0, 1));
                 LogLines log = log()) {
             awaitStep(leader, "settled", SETTLED);
+            talks(1, body.formatted("test", 1, "3.8.4")); // only now, or the empty member would have joined them
+            talks(2, body.formatted("staging", 2, "3.10.0"));
 
             Files.writeString(root.resolve("config/ensemble.properties"), "servers=3\n");
 

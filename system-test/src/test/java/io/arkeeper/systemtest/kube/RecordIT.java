@@ -30,19 +30,6 @@ final class RecordIT {
     private static final String UNREAD = "goes on without the ensemble's record";
     private static final List<String> PODS = List.of("myzk-zookeeper-0", "myzk-zookeeper-1", "myzk-zookeeper-2");
 
-    /** Each new pod waits with its volume mounted, until {@link #start} lets its member run. */
-    private static final String HELD = """
-            merge:
-              pod:
-                spec:
-                  initContainers:
-                    - name: held
-                      image: %s
-                      command: [sh, -c, "until [ -e /dev/shm/start ]; do sleep 1; done"]
-                      workingDir: /volume
-                      volumeMounts: [{name: datadir, mountPath: /volume}]
-            """;
-
     private static final String COPY = "busybox mkdir .copy; busybox cp -a * .copy";
     private static final String PUT_BACK = "busybox rm -r *; busybox cp -a .copy/* .";
     private static final String AS_IT_IS = "true";
@@ -75,7 +62,7 @@ final class RecordIT {
             String copied = PODS.get(1);
             String intact = PODS.get(2);
             String image = namespace.template(RELEASE).replaceFirst("(?s).*? image: (\\S+).*", "$1");
-            namespace.begin(RELEASE, SMALL, "antiAffinity: soft", "rbac: {events: true}", HELD.formatted(image));
+            namespace.begin(RELEASE, SMALL, "antiAffinity: soft", "rbac: {events: true}", held(image));
             start(namespace, AS_IT_IS, PODS);
             awaitReady(namespace, 3);
             write(namespace, intact, "/copied");
@@ -249,5 +236,20 @@ final class RecordIT {
         Program.Ended ended = Program.run(List.of(command), "");
         assertThat(ended.exitCode()).as(ended.output()).isZero();
         return ended.output();
+    }
+
+    /** Each new pod waits with its volume mounted, until {@link #start} lets its member run. */
+    private static String held(String image) {
+        return """
+            merge:
+              pod:
+                spec:
+                  initContainers:
+                    - name: held
+                      image: %s
+                      command: [sh, -c, "until [ -e /dev/shm/start ]; do sleep 1; done"]
+                      workingDir: /volume
+                      volumeMounts: [{name: datadir, mountPath: /volume}]
+            """.formatted(image);
     }
 }

@@ -234,7 +234,7 @@ final class ExtraObjectsIT {
 
         assertThat(release.statefulSet()).isEqualTo("myzk-zookeeper");
         assertThat(release.configMaps())
-                .containsOnlyKeys("myzk-zookeeper", "Secret people")
+                .containsOnlyKeys("myzk-zookeeper", "myzk-zookeeper-record", "Secret people")
                 .containsEntry("Secret people", Map.of("jane", PASSWORD));
         assertThat(release.configMaps().get("myzk-zookeeper")).containsKey("member.properties");
     }

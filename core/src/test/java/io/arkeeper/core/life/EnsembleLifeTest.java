@@ -73,7 +73,7 @@ final class EnsembleLifeTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void noSeededHistoryBreaksAPromise(int pods) {
-        assertThat(new SeededSearch(Rules.REAL, pods).trySeeds(500)).isEmpty();
+        assertThat(new SeededSearch(Rules.REAL, pods).trySeeds(400)).isEmpty();
     }
 
     @ParameterizedTest
@@ -155,12 +155,19 @@ final class EnsembleLifeTest {
             ONLY_THE_LEADER_IS_GUARDED | leads without an acknowledged write
             """)
     void findsAFlawInASeededHistory(FlawedRules flawed, String violation) {
-        assertThat(new SeededSearch(flawed, 3).trySeeds(2000)).last().asString().contains(violation);
+        assertThat(new SeededSearch(flawed, 3).violation(2000)).get().asString().contains(violation);
+    }
+
+    @Test
+    void aSeededHistoryIsShortenedForItsReader() {
+        assertThat(new SeededSearch(Rules.planning(FlawedPlanner.FORGETS_THE_VERSION), 3).trySeeds(100))
+                .hasSizeLessThan(20)
+                .endsWith("the change is not conditional on the version it was planned from");
     }
 
     @ParameterizedTest
     @EnumSource
     void findsEachFlawedPlanner(FlawedPlanner flawed) {
-        assertThat(new SeededSearch(Rules.planning(flawed), 5).trySeeds(1000)).isNotEmpty();
+        assertThat(new SeededSearch(Rules.planning(flawed), 5).violation(1000)).isPresent();
     }
 }

@@ -16,6 +16,8 @@ final class SeededSearch {
 
     private record Move(Supplier<String> text, Consumer<Life> make) {}
 
+    private record Failure(int seed, int servers, List<Move> moves, String violation) {}
+
     private static final int MOST_MOVES = 800;
     private static final int MOST_ENTRIES = 28; // the end of the faults needs some more
 
@@ -31,21 +33,36 @@ final class SeededSearch {
 
     /** The first history that breaks a promise, with that promise last; or nothing. */
     List<String> trySeeds(int seeds) {
+        return firstFailure(seeds).map(this::history).orElse(List.of());
+    }
+
+    /** Only the broken promise, which takes less time. */
+    Optional<String> violation(int seeds) {
+        return firstFailure(seeds).map(Failure::violation);
+    }
+
+    private Optional<Failure> firstFailure(int seeds) {
         for (int seed = 0; seed < seeds; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int servers = 1 + 2 * random.nextInt(pods / 2 + 1);
             List<Move> moves = new ArrayList<>();
             try {
                 walk(random, Life.installed(servers, pods), moves);
-            } catch (Violation _) {
-                List<Move> shortest = shortened(servers, moves);
-                List<String> history = new ArrayList<>(List.of("seed " + seed, "install with servers=" + servers));
-                shortest.forEach(move -> history.add(move.text().get()));
-                history.add(replay(servers, shortest).orElseThrow());
-                return List.copyOf(history);
+            } catch (Violation violation) {
+                return Optional.of(new Failure(seed, servers, moves, violation.getMessage()));
             }
         }
-        return List.of();
+        return Optional.empty();
+    }
+
+    private List<String> history(Failure failure) {
+        List<Move> shortest = shortened(failure.servers(), failure.moves());
+        String violation = replay(failure.servers(), shortest).orElseThrow(); // also names each step
+        List<String> history =
+                new ArrayList<>(List.of("seed " + failure.seed(), "install with servers=" + failure.servers()));
+        shortest.forEach(move -> history.add(move.text().get()));
+        history.add(violation);
+        return history;
     }
 
     private void walk(SplittableRandom random, Life life, List<Move> moves) {
@@ -109,7 +126,6 @@ final class SeededSearch {
                 }
             }
         }
-        replay(servers, shortest); // names each step
         return shortest;
     }
 

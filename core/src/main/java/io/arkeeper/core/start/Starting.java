@@ -163,7 +163,7 @@ public record Starting(MemberIdentity self, DiskFinding own, boolean hasDatabase
     }
 
     private boolean hasPod(MemberId id) {
-        return pods instanceof Scale.Replicas(int count) && !id.isObserver()
+        return (pods instanceof Scale.Replicas(int count) && !id.isObserver())
                 ? id.ordinal() < count
                 : expected().contains(id);
     }

@@ -2,6 +2,7 @@ package io.arkeeper.core.life;
 
 import io.arkeeper.core.life.Life.Api;
 import io.arkeeper.core.life.Pod.Phase;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -101,17 +102,19 @@ final class Promises implements Cloneable {
     }
 
     void onSettingAside(Life life, Pod pod) {
-        for (Pod other : life.pods) {
-            if (pod.hears(other) && other.serves() && other.volume.holdsDataOfOtherEnsembleThan(pod.volume)) {
-                Config own = newestOf(life, pod);
-                if (other.volume.config().has(pod.ordinal)
-                        || (pod.volume.holdsData() && own.has(pod.ordinal) && own.has(other.ordinal))) {
-                    throw new Violation("%s gives way to the ensemble of %s", pod, other);
-                }
-                return;
-            }
+        Pod other = life.pods.stream()
+                .filter(each ->
+                        pod.hears(each) && each.serves() && each.volume.holdsDataOfOtherEnsembleThan(pod.volume))
+                .max(Comparator.comparingLong(each -> each.volume.config().version()))
+                .orElseThrow(() -> new Violation("%s moves its data aside although no other ensemble serves", pod));
+        Config own = newestOf(life, pod);
+        boolean isListed = (own.voters()
+                        & life.set(each ->
+                                pod.hears(each) && each.serves() && each.volume.ensemble() == other.volume.ensemble()))
+                != 0;
+        if (other.volume.config().has(pod.ordinal) || (pod.volume.holdsData() && own.has(pod.ordinal) && isListed)) {
+            throw new Violation("%s gives way to the ensemble of %s", pod, other);
         }
-        throw new Violation("%s moves its data aside although no other ensemble serves", pod);
     }
 
     /** A leader of the only history must never stop, let alone move its data aside. */

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.Cause;
+import io.arkeeper.core.EnsembleConfig;
+import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -73,6 +76,29 @@ final class OldVolumesST {
         startTheStaleMembers();
         ensemble.pods().start(intact);
 
+        ensemble.assertAllServe(written);
+    }
+
+    /** A member takes such a configuration from a peer if the leader of that later term could not write the record. */
+    @Test
+    @Tag("long")
+    void aConfigurationOfALaterTermThanTheRecordsDoesNotEndTheWait() throws Exception {
+        copyOneVolumeAndStopTheLaggingMember();
+        ZnodeDump written = writeAndRecord();
+        EnsembleConfig later =
+                ensemble.ask(intact).flatMap(MemberReport::config).orElseThrow().atVersion(Zxid.endOf(epoch()) + 2);
+        ensemble.stopAll();
+        ensemble.putBackVolume(copied);
+        List<String> stale = List.of(lagging, copied);
+        for (String pod : stale) {
+            Files.writeString(
+                    ensemble.pods().data(pod).resolve("conf/zoo.cfg.dynamic." + later.versionText()), later.text());
+            ensemble.pods().start(pod);
+        }
+
+        ensemble.assertNoneServes(stale);
+
+        ensemble.pods().start(intact);
         ensemble.assertAllServe(written);
     }
 

@@ -51,10 +51,13 @@ public record EnsembleRecord(EnsembleId ensemble, EnsembleConfig config, long ep
     }
 
     /**
-     * Whether it says anything about a volume. It does not once a recovery has given that volume a configuration beyond
-     * the record's term, because the user has accepted the loss then.
+     * Whether it says anything about a volume. It does not after a recovery in or beyond the record's term, because the
+     * user has accepted the loss then. Only a recovery gives a configuration the last zxid of an epoch as its version; any
+     * other newer one may have come from a peer, to a volume that is still old.
      */
     public boolean concerns(Optional<EnsembleId> ofVolume, EnsembleConfig configOfVolume) {
-        return ofVolume.equals(Optional.of(ensemble)) && configOfVolume.version() < Zxid.endOf(epoch);
+        long version = configOfVolume.version();
+        boolean isRecovered = version == Zxid.endOf(Math.max(epoch, Zxid.epoch(version)));
+        return ofVolume.equals(Optional.of(ensemble)) && !isRecovered;
     }
 }

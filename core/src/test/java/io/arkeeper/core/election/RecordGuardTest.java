@@ -98,6 +98,10 @@ final class RecordGuardTest {
                 .isFalse();
         assertThat(RECORD.concerns(Optional.of(new EnsembleId("00000000000000f2")), THREE))
                 .isFalse();
+        assertThat(RECORD.concerns(Optional.of(OURS), THREE.atVersion(Zxid.endOf(3))))
+                .isFalse();
+        assertThat(RECORD.concerns(Optional.of(OURS), THREE.atVersion(0x300000001L)))
+                .isTrue();
         assertThat(RECORD.concerns(Optional.empty(), THREE)).isFalse();
     }
 }

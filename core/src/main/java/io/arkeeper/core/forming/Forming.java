@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  *       majority is not enough: of three members, two with empty volumes are a majority while the one with the data
  *       restarts, and two new pods of a scale-up from one to three are a majority without the only one that has data.
  *   <li>All must mean the same ensemble: the configuration of a member that already started to form one applies to the
- *       others. Each member of it must have been asked and must expect at least as many servers. A member that expects
+ *       others, and of several, that of member 0. Each member of it must have been asked and must expect at least as many servers. A member that expects
  *       fewer would form its own ensemble without asking the others.
  *   <li>No answer (no DNS record, no connection, an error) means <em>wait</em>, never "does not exist".
  *   <li>They also agree on the ensemble's id, which no other ensemble has: the one that the empty volume of the lowest
@@ -189,10 +189,14 @@ public final class Forming {
                 .distinct()
                 .toList();
         if (started.size() > 1) {
-            return new Wait(
-                    Cause.MIXED_ENSEMBLES,
-                    "members started to form different ensembles (%s); empty the volumes of one of them"
-                            .formatted(started.stream().map(Forming::named).collect(Collectors.joining(" and "))));
+            return chosenByFirst(started, self, own, peers)
+                    .map(chosen -> formStarted(chosen, self, peers))
+                    .orElseGet(() -> new Wait(
+                            Cause.MIXED_ENSEMBLES,
+                            "members started to form different ensembles (%s); empty the volumes of one of them"
+                                    .formatted(started.stream()
+                                            .map(Forming::named)
+                                            .collect(Collectors.joining(" and ")))));
         }
         if (started.size() == 1) {
             return formStarted(started.getFirst(), self, peers);
@@ -213,6 +217,28 @@ public final class Forming {
                             .formatted(topology.servers(), String.join(", ", otherViews)));
         }
         return formNew(topology.initialConfig(), self, own, peers);
+    }
+
+    /**
+     * The size changed while members began to form. If all have the id of member 0, its volume has written at most one of
+     * these configurations, and no member can have begun to elect with another. Until it has, the smallest counts.
+     */
+    private static Optional<NewEnsemble> chosenByFirst(
+            List<NewEnsemble> started, MemberIdentity self, DiskFinding own, SortedMap<MemberId, PeerStatement> peers) {
+        MemberId first = MemberId.ofOrdinal(0);
+        Optional<Answered> answer = answers(peers, first);
+        Optional<EnsembleId> id = first.equals(self.id()) ? own.ensemble() : answer.flatMap(Answered::ensemble);
+        Optional<EnsembleConfig> written = first.equals(self.id()) ? own.config() : answer.flatMap(Answered::config);
+        if (id.isEmpty()
+                || !started.stream()
+                        .allMatch(each ->
+                                each.ensemble().equals(id) && each.config().version() == 0)) {
+            return Optional.empty();
+        }
+        return written.map(config -> new NewEnsemble(config.atVersion(0), id))
+                .or(() -> started.stream()
+                        .min(Comparator.comparingInt(
+                                each -> each.config().voters().size())));
     }
 
     private static Optional<NewEnsemble> startedBy(Answered answer) {

@@ -25,8 +25,8 @@ public final class Restarting {
      */
     public static Optional<String> reason(
             MemberIdentity self, DiskFinding own, SortedMap<MemberId, PeerStatement> peers) {
-        boolean holdsData = own.content() == DiskContent.DATA;
-        if (holdsData) {
+        boolean hasDatabase = own.content() == DiskContent.DATA || own.content() == DiskContent.FORMING;
+        if (hasDatabase) {
             SameEnsembleDecision decision = SameEnsembleCheck.judge(self, own, peers);
             if (!(decision instanceof SameEnsembleDecision.Start)) {
                 return Optional.of(decision.reason());
@@ -35,7 +35,7 @@ public final class Restarting {
         SortedMap<MemberId, PeerStatement> serving = new TreeMap<>(peers);
         serving.values()
                 .removeIf(peer -> !peer.serves()
-                        || (holdsData && peer.configOf(own.ensemble()).isEmpty()));
+                        || (hasDatabase && peer.configOf(own.ensemble()).isEmpty()));
         return serving.values().stream()
                 .flatMap(peer -> ((PeerStatement.Answered) peer).config().stream())
                 .max(Comparator.comparingLong(EnsembleConfig::version))

@@ -146,15 +146,31 @@ final class FormingTest extends FormingFixture {
     }
 
     @Test
+    void ofSeveralSizesThatWereStartedThatOfTheFirstMemberCounts() {
+        hear(1, started(THREE));
+        hear(3, started(FIVE));
+
+        assertThat(decide(2, disk(DiskContent.FORMING, FIVE), 5)).isEqualTo(new Form(new NewEnsemble(THREE, FIRST)));
+    }
+
+    @Test
+    void theFirstMemberChoosesTheSmallestSizeThatWasStarted() {
+        hear(2, started(FIVE));
+        hear(3, started(THREE));
+
+        assertThat(decide(1, NEW, 5)).isEqualTo(new Form(new NewEnsemble(THREE, FIRST)));
+    }
+
+    @Test
     void waitsWhenDifferentEnsemblesWereStarted() {
-        hear(1, started(ONE));
+        hear(1, started(ONE, SECOND));
         hear(3, EMPTY);
 
         assertThat(decide(2, BEGUN, 3))
                 .isEqualTo(new Wait(
                         Cause.MIXED_ENSEMBLES,
                         "members started to form different ensembles (voters [1, 2, 3] of 00000000000000f1"
-                                + " and voters [1] of 00000000000000f1); empty the volumes of one of them"));
+                                + " and voters [1] of 00000000000000f2); empty the volumes of one of them"));
     }
 
     @Test

@@ -90,10 +90,13 @@ final class Promises implements Cloneable {
                 || pod.volume.config().has(other.ordinal);
     }
 
+    private static boolean isInStatefulSet(Life life, Pod pod) {
+        return life.api == Api.ANSWERS && pod.ordinal < life.replicas;
+    }
+
     void onForming(Life life, Pod pod, Config config) {
         for (Pod other : life.pods) {
-            boolean isExpected =
-                    config.has(other.ordinal) || (life.api == Api.ANSWERS && other.ordinal < life.replicas);
+            boolean isExpected = config.has(other.ordinal) || isInStatefulSet(life, other);
             if (other.volume.holdsData() && (isExpected || (isPeer(pod, other) && pod.hears(other)))) {
                 throw new Violation("%s forms a new ensemble while %s holds data", pod, other);
             }
@@ -129,8 +132,8 @@ final class Promises implements Cloneable {
         for (Pod other : life.pods) {
             boolean isNewer = other.volume.config().version() > newest.version();
             if (isNewer
-                    && isPeer(pod, other)
-                    && other.volume.holdsData()
+                    && (isPeer(pod, other) || isInStatefulSet(life, other))
+                    && other.volume.hasDatabase()
                     && pod.hears(other)
                     && other.volume.ensemble() == pod.volume.ensemble()) {
                 newest = other.volume.config();

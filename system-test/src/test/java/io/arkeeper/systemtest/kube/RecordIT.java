@@ -110,6 +110,10 @@ final class RecordIT {
                 await(() -> assertThat(other.zkCli("set /before meanwhile")).doesNotContain("KeeperErrorCode"));
                 lost.signal("KILL");
                 await(() -> assertThat(lost.srvr()).contains("Mode: follower"));
+                // It follows without waiting for the record, so its request needs this time to fail.
+                assertThat(cluster.tryKubectl("get", "--raw", "/readyz", "--request-timeout=10s")
+                                .exitCode())
+                        .isNotZero();
             } finally {
                 run(up);
             }

@@ -24,6 +24,8 @@ record Schedule(int servers, boolean defaultTicks, List<Step> steps) {
     private static final int STEPS_WITH_DEFAULT_TICKS = 5; // each takes half a minute
     private static final List<Fault> DAMAGE = List.of(Fault.DAMAGE_STOPPED, Fault.DAMAGE_RUNNING);
     private static final int DAMAGE_ONCE_IN = 5; // steps; as two kinds among all, an hour would have too few
+    private static final List<Fault> STALE_MAJORITY = List.of(Fault.OLD_VOLUME, Fault.SCALE_TO_ONE);
+    private static final int STALE_MAJORITY_ONCE_IN = 8; // steps, for the same reason
     private static final int[] SIZES = {1, 3, 5};
     private static final int MOST_ONCE_IN = 16; // changes of the size, because seven members start slowly
     private static final int[] SIZES_AT_FIRST = {3, 3, 5}; // a single one has no links to cut
@@ -83,11 +85,12 @@ record Schedule(int servers, boolean defaultTicks, List<Step> steps) {
     }
 
     private static Step next(Random random, List<Fault> possible, int servers) {
-        List<Fault> damage = DAMAGE.stream()
-                .filter(kind -> possible.contains(kind) && kind.servers() <= servers)
-                .toList();
-        Fault fault =
-                any(random, !damage.isEmpty() && random.nextInt(DAMAGE_ONCE_IN) == 0 ? damage : possible, servers);
+        List<Fault> usable =
+                possible.stream().filter(kind -> kind.servers() <= servers).toList();
+        List<Fault> kinds = favoured(random, DAMAGE, DAMAGE_ONCE_IN, usable)
+                .or(() -> favoured(random, STALE_MAJORITY, STALE_MAJORITY_ONCE_IN, usable))
+                .orElse(usable);
+        Fault fault = any(random, kinds, servers);
         OptionalInt abandoned =
                 fault == Fault.RESCALE ? OptionalInt.of(otherSize(random, servers)) : OptionalInt.empty();
         int to = switch (fault) {
@@ -110,6 +113,11 @@ record Schedule(int servers, boolean defaultTicks, List<Step> steps) {
                 abandoned,
                 to,
                 random.nextLong());
+    }
+
+    private static Optional<List<Fault>> favoured(Random random, List<Fault> kinds, int onceIn, List<Fault> usable) {
+        List<Fault> left = kinds.stream().filter(usable::contains).toList();
+        return !left.isEmpty() && random.nextInt(onceIn) == 0 ? Optional.of(left) : Optional.empty();
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,16 @@ final class ScheduleTest {
                     .allMatch(step -> step.heals() && step.second().isEmpty());
             assertThat(steps).filteredOn(step -> step.after().toSeconds() >= 4).hasSizeGreaterThan(steps.size() / 3);
         }
+    }
+
+    @Test
+    void eachHourHasEachKindOfStaleMajority() {
+        int roundsOfAnHour = 30;
+        assertThat(schedules(ALL).gather(Gatherers.windowSliding(roundsOfAnHour)))
+                .allSatisfy(hour -> assertThat(hour.stream()
+                                .flatMap(schedule -> schedule.steps().stream())
+                                .map(Step::fault))
+                        .contains(Fault.OLD_VOLUME, Fault.SCALE_TO_ONE));
     }
 
     @Test

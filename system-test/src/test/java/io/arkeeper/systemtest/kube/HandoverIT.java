@@ -26,7 +26,8 @@ final class HandoverIT {
     private static final Set<String> ITS_OWN =
             Set.of("uid", "resourceVersion", "creationTimestamp", "managedFields", "generation", "namespace");
 
-    private static final Set<String> ASSIGNED = Set.of("clusterIP", "clusterIPs");
+    /** Kubernetes assigns the addresses, and the leader writes the record, which has its ensemble's random id. */
+    private static final Set<String> ASSIGNED = Set.of("clusterIP", "clusterIPs", "record");
 
     private static Cluster cluster;
 
@@ -97,7 +98,7 @@ final class HandoverIT {
         return ended;
     }
 
-    /** The objects of the release by kind and name, without the fields that Kubernetes sets. */
+    /** The objects of the release by kind and name, without the fields that Kubernetes or the leader sets. */
     private static Map<String, Object> objects(Namespace namespace) throws Exception {
         String json = namespace.kubectl("get", KINDS, "-l", "app=zookeeper", "-o", "json");
         Map<String, Object> objects = new TreeMap<>();

@@ -51,6 +51,24 @@ final class IntactVolumesST {
         }
     }
 
+    /** The others still deliver the votes that they could not send while it was down, and those are behind the record. */
+    @Test
+    void aFormerLeaderThatJoinsTheNextTermReportsNoLoss() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
+            Children.create(ensemble.clients(), WRITTEN, 10);
+            String former = ensemble.leader();
+            ensemble.pods().kill(former, false);
+            String next = ensemble.leaderOtherThan(former);
+            Children.create(ensemble.clientsOf(next), "/later", 10);
+            ensemble.awaitRecord(Children.lastZxid(ensemble.clientsOf(next), "/later"));
+
+            ensemble.pods().start(former);
+            ensemble.awaitStart(List.of(former));
+
+            assertThat(ensemble.ask(former).orElseThrow().lostWrites()).isEmpty();
+        }
+    }
+
     @Test
     @Tag("long")
     void anUnreadableEmptiedOrForeignRecordIsIgnoredAndOverwritten() throws Exception {

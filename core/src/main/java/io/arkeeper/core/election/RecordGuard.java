@@ -60,9 +60,15 @@ public record RecordGuard(EnsembleRecord record, Map<MemberId, Progress> votes) 
         return bestIfAllAreBehind().map(_ -> record.epoch());
     }
 
-    /** The transactions that no voter has any more. */
-    public Optional<LostWrites> loss() {
+    /**
+     * The transactions that no voter has any more. None is lost while the record's own term lasts: the votes are then
+     * those that began it, which ZooKeeper delivers when a member returns.
+     *
+     * @param term the epoch in which the member serves
+     */
+    public Optional<LostWrites> loss(long term) {
         return bestIfAllAreBehind()
+                .filter(_ -> term > record.epoch())
                 .filter(best -> best.zxid() >= 0 && best.zxid() < record.zxid())
                 .map(best -> new LostWrites(best.zxid(), record.zxid()));
     }

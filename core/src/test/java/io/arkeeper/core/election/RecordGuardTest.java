@@ -40,7 +40,7 @@ final class RecordGuardTest {
         RecordGuard guard = hearing(OLD, LESS_OLD);
 
         assertThat(guard.counts(OLD, LESS_OLD)).isFalse();
-        assertThat(guard.loss()).isEmpty();
+        assertThat(guard.loss(3)).isEmpty();
         assertThat(guard.obstacle(THREE))
                 .contains(new Obstacle(
                         Cause.BEHIND_RECORD,
@@ -70,7 +70,12 @@ final class RecordGuardTest {
         assertThat(guard.counts(OLD, LESS_OLD)).isTrue();
         assertThat(guard.counts(OLD, OLD)).isFalse();
         assertThat(guard.usedEpoch()).contains(2L);
-        assertThat(guard.loss()).contains(new LostWrites(0x200000001L, 0x200000064L));
+        assertThat(guard.loss(3)).contains(new LostWrites(0x200000001L, 0x200000064L));
+    }
+
+    @Test
+    void theVotesThatBeganTheRecordsTermShowNoLossInThatTerm() {
+        assertThat(hearing(OLD, OLD, OLD).loss(RECORD.epoch())).isEmpty();
     }
 
     @Test
@@ -79,7 +84,7 @@ final class RecordGuardTest {
         RecordGuard guard = new RecordGuard(idle, hearing(OLD, OLD, OLD).votes());
 
         assertThat(guard.usedEpoch()).contains(2L);
-        assertThat(guard.loss()).isEmpty();
+        assertThat(guard.loss(3)).isEmpty();
     }
 
     @Test

@@ -64,9 +64,9 @@ public final class FirstElection implements VoteGuard {
         }
     }
 
-    /** Call it when the member first serves. It reports a loss, and forgets the record. */
-    public synchronized void served() {
-        loss = guard().flatMap(RecordGuard::loss);
+    /** Call it when the member first serves, with its epoch. It reports a loss, and forgets the record. */
+    public synchronized void served(long term) {
+        loss = guard().flatMap(guard -> guard.loss(term));
         servedAt = clock.instant();
         isReading = false;
         record = Optional.empty();
@@ -99,6 +99,11 @@ public final class FirstElection implements VoteGuard {
     @Override
     public synchronized void heard(MemberId voter, Progress candidate) {
         votes.put(voter, candidate);
+    }
+
+    @Override
+    public synchronized void forgetVotes() {
+        votes.clear();
     }
 
     @Override

@@ -20,6 +20,9 @@ public interface VoteGuard {
         public void heard(MemberId voter, Progress candidate) {}
 
         @Override
+        public void forgetVotes() {}
+
+        @Override
         public boolean counts(Progress own, Progress candidate) {
             return true;
         }
@@ -35,6 +38,9 @@ public interface VoteGuard {
 
     /** A voter that is electing has proposed a candidate. */
     void heard(MemberId voter, Progress candidate);
+
+    /** What the voters have proposed so far is out of date. */
+    void forgetVotes();
 
     /** Whether a vote for this candidate counts now. A vote that does not is judged again later. */
     boolean counts(Progress own, Progress candidate);

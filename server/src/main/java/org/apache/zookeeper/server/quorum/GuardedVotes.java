@@ -21,7 +21,8 @@ class GuardedVotes extends LinkedBlockingQueue<Notification> {
     private final VoteGuard guard;
     private final long self;
     private final Map<Long, Notification> heldBack = new LinkedHashMap<>(); // the last one of each server
-    private Progress own = Progress.EMPTY; // both are guarded by this
+    private Progress own = Progress.EMPTY;
+    private boolean hasElected; // all three are guarded by this
 
     GuardedVotes(VoteGuard guard, long self) {
         this.guard = guard;
@@ -35,8 +36,15 @@ class GuardedVotes extends LinkedBlockingQueue<Notification> {
         before.drainTo(this);
     }
 
-    /** Call it before each election, with the server's own database. */
+    /**
+     * Call it before each election, with the server's own database. The voters may have gone on since the last one; those
+     * that still elect repeat their votes.
+     */
     final synchronized void electsWith(Progress database) {
+        if (hasElected) {
+            guard.forgetVotes();
+        }
+        hasElected = true;
         own = database;
         recount();
     }

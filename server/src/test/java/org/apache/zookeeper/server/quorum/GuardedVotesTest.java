@@ -51,6 +51,17 @@ final class GuardedVotesTest {
         assertThat(heard).containsExactly(new MemberId(3));
     }
 
+    @Test
+    void theAnswersOfOneElectionDoNotCountInTheNext() {
+        inbox.offer(vote(2, 2, 5, ServerState.LOOKING));
+        inbox.electsWith(Progress.EMPTY);
+        assertThat(heard).containsExactly(new MemberId(2));
+
+        inbox.electsWith(Progress.EMPTY);
+
+        assertThat(heard).isEmpty();
+    }
+
     private static Notification vote(long sid, long leader, long zxid, ServerState state) {
         Notification vote = new Notification();
         vote.sid = sid;
@@ -70,6 +81,11 @@ final class GuardedVotesTest {
         @Override
         public void heard(MemberId voter, Progress candidate) {
             heard.add(voter);
+        }
+
+        @Override
+        public void forgetVotes() {
+            heard.clear();
         }
 
         @Override

@@ -51,7 +51,7 @@ final class IntactVolumesST {
         }
     }
 
-    /** The others still deliver the votes that they could not send while it was down, and those are behind the record. */
+    /** The others could not send it their votes while it was down, and those votes are behind the record. */
     @Test
     void aFormerLeaderThatJoinsTheNextTermReportsNoLoss() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {

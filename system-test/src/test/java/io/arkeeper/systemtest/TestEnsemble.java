@@ -588,6 +588,11 @@ public final class TestEnsemble implements AutoCloseable {
     /** Copies a stopped pod's volume, as a volume snapshot does. The copy replaces this pod's previous one. */
     public void copyVolume(String pod) throws IOException {
         assertThat(pods.status(pod).state().hasProcess()).isFalse();
+        snapshotVolume(pod);
+    }
+
+    /** The same for a pod that runs, while no client writes. */
+    void snapshotVolume(String pod) throws IOException {
         Directories.delete(copyOf(pod));
         copy(pods.data(pod), Files.createDirectories(copyOf(pod)));
     }

@@ -62,7 +62,7 @@ public record RecordGuard(EnsembleRecord record, Map<MemberId, Progress> votes) 
 
     /**
      * The transactions that no voter has any more. None is lost while the record's own term lasts: the votes are then
-     * those that began it, which ZooKeeper delivers when a member returns.
+     * those that began it, and the member has heard them before it read the record.
      *
      * @param term the epoch in which the member serves
      */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.server.quorum.QuorumCnxManager.Message;
+import org.apache.zookeeper.util.CircularBlockingQueue;
 
 /**
  * The election port behind a {@link ConnectionFilter}, and the connections to the election ports of other members.
@@ -54,6 +55,16 @@ final class ElectionPort extends QuorumCnxManager {
         if (calls.wasWantedRecently(sid) && !shutdown) {
             connectOne(sid);
         }
+    }
+
+    /**
+     * ZooKeeper begins each new connection with its last message for that server, however old. A member that returns
+     * would take a vote from before this term for what this server holds now.
+     */
+    void withdrawVotes() {
+        queueSendMap.replaceAll(
+                (sid, unsent) -> connectedToPeer(sid) ? unsent : new CircularBlockingQueue<>(SEND_CAPACITY));
+        lastMessageSent.clear();
     }
 
     @Override

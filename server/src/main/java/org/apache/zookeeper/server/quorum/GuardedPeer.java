@@ -303,6 +303,9 @@ public class GuardedPeer extends QuorumPeer {
     }
 
     private void beginServing() {
+        if (getQuorumCnxManager() instanceof ElectionPort port) {
+            port.withdrawVotes();
+        }
         database().ifPresent(database -> database.tree().caughtUp());
         try {
             parts.term()

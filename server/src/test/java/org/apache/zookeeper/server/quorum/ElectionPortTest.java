@@ -110,6 +110,21 @@ final class ElectionPortTest {
         }
     }
 
+    @Test
+    void aVoterThatReturnsGetsNoWithdrawnVote() throws Exception {
+        GuardedPeer peer = peer();
+        peer.initialize();
+        ElectionPort port = new ElectionPort(peer);
+        port.lastMessageSent.put(2L, notification());
+        port.toSend(2L, notification());
+
+        port.withdrawVotes();
+
+        assertThat(port.haveDelivered()).as("nothing waits to be sent").isTrue();
+        assertThat(port.lastMessageSent).isEmpty();
+        port.halt();
+    }
+
     private static QuorumAuthLearner hangsOnce(CountDownLatch called, CompletableFuture<Void> end) {
         return new NullQuorumAuthLearner() {
             @Override

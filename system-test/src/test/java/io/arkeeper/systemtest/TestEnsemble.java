@@ -322,6 +322,11 @@ public final class TestEnsemble implements AutoCloseable {
         return log(pod).contains("the data differ from the leader's");
     }
 
+    /** Whether one of a pod's processes has reported that acknowledged writes are lost. */
+    public boolean hasReportedLostWrites(String pod) {
+        return log(pod).contains("the volumes of the voters have gone back in time");
+    }
+
     /** How many repairs of their own a pod's processes have logged. */
     public long repairs(String pod) {
         return repairLines(pod).size();

@@ -89,6 +89,9 @@ final class SoakRound {
             if (ensemble.hasHadDifferingData(pod)) {
                 violations.add(pod + " has had other data than the leader");
             }
+            if (ensemble.hasReportedLostWrites(pod)) {
+                violations.add(pod + " has reported lost writes");
+            }
         }
         if (violations.isEmpty()) { // a removal that fails must not hide them
             workload.remove(ensemble.clientsOf(ensemble.pod(0)));

@@ -65,7 +65,7 @@ final class IntactVolumesST {
             ensemble.pods().start(former);
             ensemble.awaitStart(List.of(former));
 
-            assertThat(ensemble.ask(former).orElseThrow().lostWrites()).isEmpty();
+            assertThat(ensemble.names()).noneMatch(ensemble::hasReportedLostWrites);
         }
     }
 

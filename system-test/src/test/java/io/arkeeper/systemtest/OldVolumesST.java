@@ -1,6 +1,7 @@
 package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.Cause;
@@ -9,6 +10,8 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -131,6 +134,34 @@ final class OldVolumesST {
     @Test
     void threeOldVolumesGoOnInANewEpochAndReportTheLoss() throws Exception {
         ZnodeDump old = ZnodeDump.of(ensemble.clientsOf(intact));
+        RecordFile.Content recorded = loseWritesFromAllVolumes();
+
+        ensemble.pods().start();
+
+        ensemble.assertAllServe(old);
+        assertThat(epoch()).isGreaterThan(recorded.epoch());
+        assertLossIsReported(recorded);
+    }
+
+    /** The members then elect as ZooKeeper does, in an epoch that the lost history has used. */
+    @Test
+    @Tag("long")
+    void theLossIsReportedAlthoughTheRecordWasUnreadableAtTheStart() throws Exception {
+        RecordFile.Content recorded = loseWritesFromAllVolumes();
+        Path record = ensemble.recordFile().path();
+        Path aside = Files.move(record, root.resolve("record"));
+        Files.createSymbolicLink(record, root); // a folder cannot be read as a file
+        ensemble.pods().start();
+        ensemble.awaitVoters(3);
+        assertThat(epoch()).isLessThanOrEqualTo(recorded.epoch());
+
+        Files.move(aside, record, StandardCopyOption.ATOMIC_MOVE);
+
+        assertLossIsReported(recorded);
+    }
+
+    /** Leaves all members stopped. */
+    private RecordFile.Content loseWritesFromAllVolumes() throws Exception {
         ensemble.stopAll();
         for (String pod : ensemble.names()) {
             ensemble.copyVolume(pod);
@@ -139,20 +170,20 @@ final class OldVolumesST {
         ensemble.awaitVoters(3);
         ensemble.loseLeader();
         writeAndRecord();
-        long lastWrite = Children.lastZxid(ensemble.clients(), WRITTEN);
-        long recorded = ensemble.awaitRecordOfTerm().epoch();
+        RecordFile.Content recorded = ensemble.awaitRecordOfTerm();
         ensemble.stopAll();
         for (String pod : ensemble.names()) {
             ensemble.putBackVolume(pod);
         }
+        return recorded;
+    }
 
-        ensemble.pods().start();
-
-        ensemble.assertAllServe(old);
-        assertThat(epoch()).isGreaterThan(recorded);
-        assertThat(ensemble.names())
-                .anySatisfy(pod -> assertThat(ensemble.ask(pod).flatMap(MemberReport::lostWrites))
-                        .hasValueSatisfying(loss -> assertThat(loss.upTo()).isGreaterThanOrEqualTo(lastWrite)));
+    private void assertLossIsReported(RecordFile.Content recorded) throws Exception {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(ensemble.names())
+                        .anySatisfy(pod -> assertThat(ensemble.ask(pod).flatMap(MemberReport::lostWrites))
+                                .hasValueSatisfying(
+                                        loss -> assertThat(loss.upTo()).isGreaterThanOrEqualTo(recorded.zxid()))));
         assertThat(new LocalShell(root).run("arkeeper doctor zk || true")).contains("gone back in time");
     }
 

@@ -6,6 +6,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.json.FieldWriter;
 import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.core.report.LostWrites;
 import io.arkeeper.core.report.MemberReport;
 import java.util.Map;
 import java.util.Optional;
@@ -59,5 +60,16 @@ public record EnsembleRecord(EnsembleId ensemble, EnsembleConfig config, long ep
         long version = configOfVolume.version();
         boolean isRecovered = version == Zxid.endOf(Math.max(epoch, Zxid.epoch(version)));
         return ofVolume.equals(Optional.of(ensemble)) && !isRecovered;
+    }
+
+    /**
+     * The recorded transactions that a later leader lacks.
+     *
+     * @param electedWith the zxid of its database before its term
+     */
+    public Optional<LostWrites> lostBy(EnsembleId ofLeader, EnsembleConfig configOfLeader, long electedWith) {
+        return concerns(Optional.of(ofLeader), configOfLeader) && electedWith < zxid
+                ? Optional.of(new LostWrites(electedWith, zxid))
+                : Optional.empty();
     }
 }

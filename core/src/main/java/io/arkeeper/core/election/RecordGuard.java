@@ -5,7 +5,6 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.Obstacle;
 import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.report.LostWrites;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,19 +57,6 @@ public record RecordGuard(EnsembleRecord record, Map<MemberId, Progress> votes) 
     /** The epoch that the member must accept before it leads or follows; empty if the leader has it anyway. */
     public Optional<Long> usedEpoch() {
         return bestIfAllAreBehind().map(_ -> record.epoch());
-    }
-
-    /**
-     * The transactions that no voter has any more. None is lost while the record's own term lasts: the votes are then
-     * those that began it, and the member has heard them before it read the record.
-     *
-     * @param term the epoch in which the member serves
-     */
-    public Optional<LostWrites> loss(long term) {
-        return bestIfAllAreBehind()
-                .filter(_ -> term > record.epoch())
-                .filter(best -> best.zxid() >= 0 && best.zxid() < record.zxid())
-                .map(best -> new LostWrites(best.zxid(), record.zxid()));
     }
 
     /** Present if only this guard keeps a quorum of the server's configuration from electing a leader. */

@@ -34,7 +34,7 @@ import java.util.Optional;
  * @param unreachable addresses of members that answer none of its connections; only with {@code rbac.markUnreachable}
  * @param healing empty before version 0.5.0
  * @param replaces the IDs of the ensembles that restores have replaced by this one; only while it serves
- * @param lostWrites what the ensemble had lost when this process began to serve; reported for a day
+ * @param lostWrites what the ensemble had lost when this process began to lead; reported for a day
  */
 public record MemberReport(
         String name,

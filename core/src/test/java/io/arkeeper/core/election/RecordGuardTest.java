@@ -40,7 +40,6 @@ final class RecordGuardTest {
         RecordGuard guard = hearing(OLD, LESS_OLD);
 
         assertThat(guard.counts(OLD, LESS_OLD)).isFalse();
-        assertThat(guard.loss(3)).isEmpty();
         assertThat(guard.obstacle(THREE))
                 .contains(new Obstacle(
                         Cause.BEHIND_RECORD,
@@ -70,12 +69,6 @@ final class RecordGuardTest {
         assertThat(guard.counts(OLD, LESS_OLD)).isTrue();
         assertThat(guard.counts(OLD, OLD)).isFalse();
         assertThat(guard.usedEpoch()).contains(2L);
-        assertThat(guard.loss(3)).contains(new LostWrites(0x200000001L, 0x200000064L));
-    }
-
-    @Test
-    void theVotesThatBeganTheRecordsTermShowNoLossInThatTerm() {
-        assertThat(hearing(OLD, OLD, OLD).loss(RECORD.epoch())).isEmpty();
     }
 
     @Test
@@ -84,7 +77,21 @@ final class RecordGuardTest {
         RecordGuard guard = new RecordGuard(idle, hearing(OLD, OLD, OLD).votes());
 
         assertThat(guard.usedEpoch()).contains(2L);
-        assertThat(guard.loss(3)).isEmpty();
+        assertThat(idle.lostBy(OURS, THREE, OLD.zxid())).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatWasElectedBehindTheRecordHasLostWrites() {
+        assertThat(RECORD.lostBy(OURS, THREE, LESS_OLD.zxid())).contains(new LostWrites(0x200000001L, 0x200000064L));
+        assertThat(RECORD.lostBy(OURS, THREE, RECORD.zxid())).isEmpty();
+    }
+
+    @Test
+    void aRecoveredOrAnotherEnsembleHasLostNoWrites() {
+        assertThat(RECORD.lostBy(OURS, THREE.atVersion(Zxid.endOf(2)), LESS_OLD.zxid()))
+                .isEmpty();
+        assertThat(RECORD.lostBy(new EnsembleId("fedcba9876543210"), THREE, LESS_OLD.zxid()))
+                .isEmpty();
     }
 
     @Test

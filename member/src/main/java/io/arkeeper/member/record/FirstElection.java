@@ -8,16 +8,10 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.election.EnsembleRecord;
 import io.arkeeper.core.election.Progress;
 import io.arkeeper.core.election.RecordGuard;
-import io.arkeeper.core.report.LostWrites;
-import io.arkeeper.member.log.Notice;
 import io.arkeeper.member.server.election.VoteGuard;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,28 +24,20 @@ import org.slf4j.LoggerFactory;
 public final class FirstElection implements VoteGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
-    private static final Duration LOSS_IS_REPORTED = Duration.ofDays(1);
 
     private final Optional<EnsembleId> ensemble;
     private final EnsembleConfig config;
-    private final Consumer<Notice> events;
-    private final InstantSource clock;
     private final Map<MemberId, Progress> votes = new HashMap<>(); // this object's lock guards all that follows
     private boolean isReading = true;
     private Optional<EnsembleRecord> record = Optional.empty();
-    private Optional<LostWrites> loss = Optional.empty();
-    private Instant servedAt = Instant.MIN;
 
     /**
      * @param ensemble that of the volume
      * @param config the newest one that the member knows at its start
      */
-    public FirstElection(
-            Optional<EnsembleId> ensemble, EnsembleConfig config, Consumer<Notice> events, InstantSource clock) {
+    public FirstElection(Optional<EnsembleId> ensemble, EnsembleConfig config) {
         this.ensemble = ensemble;
         this.config = config;
-        this.events = events;
-        this.clock = clock;
     }
 
     /** Call it once, with what the {@link RecordReader} has found. */
@@ -64,20 +50,10 @@ public final class FirstElection implements VoteGuard {
         }
     }
 
-    /** Call it when the member first serves, with its epoch. It reports a loss, and forgets the record. */
-    public synchronized void served(long term) {
-        loss = guard().flatMap(guard -> guard.loss(term));
-        servedAt = clock.instant();
+    /** Call it when the member first serves. It forgets the record. */
+    public synchronized void served() {
         isReading = false;
         record = Optional.empty();
-        loss.map(LostWrites::sentence).ifPresent(sentence -> {
-            LOG.error(sentence);
-            events.accept(Notice.warning("WritesLost", sentence));
-        });
-    }
-
-    public synchronized Optional<LostWrites> loss() {
-        return loss.filter(_ -> clock.instant().isBefore(servedAt.plus(LOSS_IS_REPORTED)));
     }
 
     /** See {@link RecordGuard#obstacle}. The quorum may be one of the configuration that the record has replaced. */

@@ -135,11 +135,11 @@ public final class RunningMember implements AutoCloseable {
                 this::logReaders,
                 new DisposableCopies(room::disposableBytes, room::release),
                 parts.random());
-        firstElection = new FirstElection(status.get().ensemble(), config, events, InstantSource.system());
+        firstElection = new FirstElection(status.get().ensemble(), config);
         server = new EmbeddedServer(serverOptions(parts, disk, volume, firstElection));
         recordWriter = parts.records()
                 .map(store -> new RecordWriter(
-                        store, server::progress, () -> status.get().ensemble()));
+                        store, server::progress, () -> status.get().ensemble(), events));
         EnsembleIdRecorder recorder = new EnsembleIdRecorder(
                 self,
                 disk.entry(),
@@ -358,9 +358,9 @@ public final class RunningMember implements AutoCloseable {
         return membership;
     }
 
-    /** See {@link FirstElection#loss}. */
+    /** See {@link RecordWriter#loss}. */
     public Optional<LostWrites> lostWrites() {
-        return firstElection.loss();
+        return recordWriter.flatMap(RecordWriter::loss);
     }
 
     public UnreachableMembers unreachable() {

@@ -108,7 +108,7 @@ final class ServerWatch implements AutoCloseable {
         serving = view.get().serving();
         if (serving && !served) {
             recorder.serves(); // may fail, and is tried again then
-            firstElection.served(view.get().epoch().orElse(0));
+            firstElection.served();
             served = true;
         }
         Optional<Obstacle> activity = server.stalledDisk()

@@ -4,7 +4,9 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.election.EnsembleRecord;
+import io.arkeeper.core.report.LostWrites;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.zookeeper.server.quorum.GuardedLeader;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
 
@@ -33,6 +35,11 @@ public final class LeaderProgress {
     /** What a quorum has on its disks. */
     public EnsembleRecord record(EnsembleId ensemble) {
         return EnsembleRecord.ofTerm(ensemble, config(), epoch(), leader.lastCommittedTransaction());
+    }
+
+    /** What this leader lacks of a record that was written before its term. */
+    public Optional<LostWrites> lacks(EnsembleRecord earlier, EnsembleId ensemble) {
+        return earlier.lostBy(ensemble, config(), leader.electedWith());
     }
 
     /**

@@ -171,7 +171,7 @@ public final class MemberChecks {
                 .map(loss -> FindingCode.WRITES_LOST.found(
                         "Acknowledged writes are missing, because %s.".formatted(loss.sentence()),
                         ("if there is a backup, it may hold them: `arkeeper backup list %s` shows what can be restored."
-                                        + " Tell the applications' owners; members report this for a day, or until they restart")
+                                        + " Tell the applications' owners; the member that found this reports it for a day, or until it restarts")
                                 .formatted(release)));
     }
 

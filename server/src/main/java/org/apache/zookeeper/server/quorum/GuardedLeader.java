@@ -170,7 +170,12 @@ public final class GuardedLeader extends Leader {
     /** The same, but until the first commit of the term the zxid that its database had before. */
     public long lastCommittedTransaction() {
         long committed = lastCommitted;
-        return Zxid.counter(committed) == 0 ? leaderStateSummary.getLastZxid() : committed;
+        return Zxid.counter(committed) == 0 ? electedWith() : committed;
+    }
+
+    /** The zxid that its database had before the term. */
+    public long electedWith() {
+        return leaderStateSummary.getLastZxid();
     }
 
     /** See {@link LeaderTerm#isFollowedSince}. */

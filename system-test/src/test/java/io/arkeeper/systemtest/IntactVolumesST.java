@@ -1,11 +1,13 @@
 package io.arkeeper.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,31 @@ final class IntactVolumesST {
             ensemble.stopAll();
 
             assertServeWithout(ensemble, idle);
+        }
+    }
+
+    /** A leader that is elected again after an idle term has only that term's starting number. */
+    @Test
+    @Tag("long")
+    void idleTermsKeepTheRecordedTransaction_andTwoMembersReachIt() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
+            Children.create(ensemble.clients(), WRITTEN, 10);
+            long written = Children.lastZxid(ensemble.clients(), WRITTEN);
+            ensemble.awaitRecord(written);
+
+            for (int term = 0; term < 3; term++) {
+                String leader = ensemble.leader();
+                ensemble.names().stream().filter(pod -> !pod.equals(leader)).forEach(ensemble::stop);
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> ensemble.leaderNow().isEmpty());
+                ensemble.pods().start();
+                ensemble.awaitVoters(3);
+                assertThat(ensemble.awaitRecordOfTerm().zxid()).isGreaterThanOrEqualTo(written);
+            }
+
+            String last = ensemble.leader();
+            ensemble.stopAll();
+            assertServeWithout(ensemble, last);
         }
     }
 

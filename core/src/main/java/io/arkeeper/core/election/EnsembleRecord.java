@@ -25,6 +25,13 @@ public record EnsembleRecord(EnsembleId ensemble, EnsembleConfig config, long ep
         return new EnsembleRecord(ensemble, config, epoch, Zxid.counter(lastZxid) == 0 ? 0 : lastZxid);
     }
 
+    /** After a term without writes, a leader knows of no transaction. It keeps the recorded one, unless it lacks that. */
+    public EnsembleRecord replacing(EnsembleRecord earlier, long electedWith) {
+        return zxid == 0 && earlier.concerns(Optional.of(ensemble), config) && earlier.zxid <= electedWith
+                ? new EnsembleRecord(ensemble, config, epoch, earlier.zxid)
+                : this;
+    }
+
     static EnsembleRecord from(Tree fields) {
         String ensemble = fields.requiredText("ensemble");
         return new EnsembleRecord(

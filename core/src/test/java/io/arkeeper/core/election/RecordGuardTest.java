@@ -103,6 +103,16 @@ final class RecordGuardTest {
     }
 
     @Test
+    void anIdleTermKeepsTheRecordedTransactionOnlyIfItsLeaderHasIt() {
+        EnsembleRecord idle = new EnsembleRecord(OURS, THREE, 4, 0);
+        EnsembleRecord recovered = new EnsembleRecord(OURS, THREE.atVersion(Zxid.endOf(2)), 4, 0);
+
+        assertThat(idle.replacing(RECORD, 0x300000000L)).isEqualTo(new EnsembleRecord(OURS, THREE, 4, RECORD.zxid()));
+        assertThat(idle.replacing(RECORD, 0x200000000L)).isEqualTo(idle);
+        assertThat(recovered.replacing(RECORD, 0x300000000L)).isEqualTo(recovered);
+    }
+
+    @Test
     void itConcernsOnlyVolumesOfItsEnsembleThatWereNotRecoveredSince() {
         assertThat(RECORD.concerns(Optional.of(OURS), THREE.atVersion(Zxid.endOf(1))))
                 .isTrue();

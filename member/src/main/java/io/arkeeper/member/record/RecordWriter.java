@@ -91,7 +91,7 @@ public final class RecordWriter implements AutoCloseable {
 
     private void write(LeaderProgress term, EnsembleId id) throws IOException, InterruptedException {
         RecordStore.Stored stored = store.read();
-        EnsembleRecord record = term.record(id);
+        EnsembleRecord record = term.record(id, stored.record());
         String text = JSON.std.asString(record.toMap());
         if (!text.equals(stored.text()) && term.confirmQuorum()) {
             if (comparedEpoch != epoch) {

@@ -33,8 +33,10 @@ public final class LeaderProgress {
     }
 
     /** What a quorum has on its disks. */
-    public EnsembleRecord record(EnsembleId ensemble) {
-        return EnsembleRecord.ofTerm(ensemble, config(), epoch(), leader.lastCommittedTransaction());
+    public EnsembleRecord record(EnsembleId ensemble, Optional<EnsembleRecord> stored) {
+        EnsembleRecord own = EnsembleRecord.ofTerm(ensemble, config(), epoch(), leader.lastCommittedTransaction());
+        return stored.map(earlier -> own.replacing(earlier, leader.electedWith()))
+                .orElse(own);
     }
 
     /** What this leader lacks of a record that was written before its term. */

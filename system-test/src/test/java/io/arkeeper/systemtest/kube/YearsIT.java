@@ -157,7 +157,10 @@ final class YearsIT {
                 .getLast());
         solr.restart();
         awaitWrite("repaired");
-        awaitDoctor("3 of 3 voters serve", "No problem was found.");
+        // The pod that could not start keeps its restarts if the kubelet has started it again before the upgrade replaced it.
+        eventually(() -> assertThat(run("arkeeper doctor -n zk"))
+                .contains("3 of 3 voters serve")
+                .doesNotContainPattern("(?m)^\\[(?!warning restarted]\\nmyzk-zookeeper-1 )"));
     }
 
     /** The application gets the new address, and nothing else. */

@@ -157,7 +157,8 @@ final class YearsIT {
                 .getLast());
         solr.restart();
         awaitWrite("repaired");
-        // The pod that could not start keeps its restarts if the kubelet has started it again before the upgrade replaced it.
+        // The pod that could not start keeps its restarts if the kubelet has started it again before the upgrade
+        // replaced it.
         eventually(() -> assertThat(run("arkeeper doctor -n zk"))
                 .contains("3 of 3 voters serve")
                 .doesNotContainPattern("(?m)^\\[(?!warning restarted]\\nmyzk-zookeeper-1 )"));

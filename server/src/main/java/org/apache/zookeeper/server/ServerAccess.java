@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.zookeeper.Login;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.StatPersisted;
@@ -113,6 +114,83 @@ public final class ServerAccess {
         }
     }
 
+    /** Sets a znode's stored {@code ephemeralOwner} in the leader's pending changes, right after its creation was prepared. */
+    public static void setPendingOwner(ZooKeeperServer leader, String path, long owner) {
+        synchronized (leader.outstandingChanges) {
+            leader.outstandingChangesForPath.get(path).stat.setEphemeralOwner(owner);
+        }
+    }
+
+    /** Sets a znode's ACL in the change that the leader has prepared last. */
+    public static void setPendingAcl(ZooKeeperServer leader, long zxid, String path, List<ACL> acl) {
+        synchronized (leader.outstandingChanges) {
+            recordOf(leader, zxid, path).acl = acl;
+        }
+    }
+
+    /** Counts one child less for a parent, in the change that the leader has prepared last. */
+    public static void removePendingChild(ZooKeeperServer leader, long zxid, String parent) {
+        synchronized (leader.outstandingChanges) {
+            recordOf(leader, zxid, parent).childCount--;
+        }
+    }
+
+    /** The last change's record of a znode that exists. It is added if that change has records only of other znodes. */
+    private static ChangeRecord recordOf(ZooKeeperServer leader, long zxid, String path) {
+        ChangeRecord known = leader.outstandingChangesForPath.get(path);
+        if (known == null) {
+            DataNode node = leader.getZKDatabase().getNode(path);
+            known = new ChangeRecord(
+                    -1,
+                    path,
+                    node.stat,
+                    node.getChildren().size(),
+                    leader.getZKDatabase().aclForNode(node));
+            known.data = node.getData();
+        }
+        if (known.zxid == zxid) {
+            return known;
+        }
+        ChangeRecord added = known.duplicate(zxid);
+        added.precalculatedDigest = leader.outstandingChanges.getLast().precalculatedDigest; // ZooKeeper expects one
+        leader.outstandingChanges.add(added);
+        leader.outstandingChangesForPath.put(path, added);
+        return added;
+    }
+
+    /** The paths that are deleted by the change that the leader has prepared last. */
+    public static List<String> pendingDeletions(ZooKeeperServer leader, long zxid) {
+        synchronized (leader.outstandingChanges) {
+            return leader.outstandingChanges.reversed().stream()
+                    .takeWhile(change -> change.zxid == zxid)
+                    .filter(change -> change.stat == null)
+                    .map(change -> change.path)
+                    .toList();
+        }
+    }
+
+    /** Whether the tree has the znode, or a pending change concerns it. */
+    public static boolean isKnown(ZooKeeperServer leader, String path) {
+        synchronized (leader.outstandingChanges) {
+            return leader.outstandingChangesForPath.containsKey(path)
+                    || leader.getZKDatabase().getNode(path) != null;
+        }
+    }
+
+    /** The paths of all children for which {@link #isKnown} holds; some come twice. The root's path is empty. */
+    public static Stream<String> knownChildren(ZooKeeperServer leader, String parent) {
+        String prefix = parent + "/";
+        List<String> pending;
+        synchronized (leader.outstandingChanges) { // first, because a child moves from these into the tree
+            pending = leader.outstandingChangesForPath.keySet().stream()
+                    .filter(path -> path.startsWith(prefix) && path.lastIndexOf('/') == parent.length())
+                    .toList();
+        }
+        DataNode node = leader.getZKDatabase().getNode(parent);
+        Object[] names = node == null ? new Object[0] : node.getChildren().toArray();
+        return Stream.concat(pending.stream(), Stream.of(names).map(name -> prefix + name));
+    }
+
     /** What the znode adds to the tree's digest. */
     public static long digest(String path, DataNode node) {
         return new DigestCalculator().calculateDigest(path, node);
@@ -168,7 +246,7 @@ public final class ServerAccess {
         return leader.outstandingChanges.size();
     }
 
-    /** Removes the records of the change that the leader has prepared last, as ZooKeeper does for a {@code multi} that fails. */
+    /** Removes the records of the change that the leader has prepared last, and restores the earlier ones of its znodes. */
     public static void takeBack(ZooKeeperServer leader, Request change) {
         synchronized (leader.outstandingChanges) {
             Set<String> paths = new HashSet<>();
@@ -176,6 +254,9 @@ public final class ServerAccess {
                     && leader.outstandingChanges.getLast().zxid
                             == change.getHdr().getZxid()) {
                 paths.add(leader.outstandingChanges.removeLast().path);
+            }
+            if (paths.isEmpty()) {
+                return;
             }
             paths.forEach(leader.outstandingChangesForPath::remove);
             for (ChangeRecord earlier : leader.outstandingChanges) {

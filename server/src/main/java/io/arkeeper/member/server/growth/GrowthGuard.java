@@ -56,7 +56,7 @@ public final class GrowthGuard {
         this.server = server;
         this.limits = limits;
         this.shares = limits.shares();
-        this.sweep = new ContainerSweep(clock);
+        this.sweep = new ContainerSweep(server, clock);
         this.reserve = newReserve(shares.lockReserve());
         this.quotas = new Quotas(limits.confinement(), shares.lockReserve(), this::newReserve);
     }
@@ -65,12 +65,11 @@ public final class GrowthGuard {
         return new LockReserve(bytes, path -> ServerAccess.pendingZnode(server, path), sweep);
     }
 
-    /** A deletion of an empty container that makes room for locks. Prepare all of them before the next request. */
-    public Optional<Request> nextDeletion() {
-        return sweep.nextDeletion();
+    public ContainerSweep sweep() {
+        return sweep;
     }
 
-    /** Prepares a request that has its header, or the next operation of a {@code multi}. */
+    /** Prepares a request that has its header, or the next operation of a {@code multi}. The caller takes a refused one back. */
     public <E extends Exception> void prepare(Request request, Record operation, Preparation<E> preparation)
             throws KeeperException, IOException, E {
         if (request.getHdr().getZxid() != zxid) {
@@ -116,15 +115,8 @@ public final class GrowthGuard {
             return;
         }
         pending.applied(tree().lastProcessedZxid);
-        try {
-            if (!Callers.isSuperuser(request.authInfo)) {
-                checkAccounts(request);
-            }
-        } catch (BadArgumentsException e) {
-            if (request.type != OpCode.multi) { // ZooKeeper takes a multi back itself
-                ServerAccess.takeBack(server, request);
-            }
-            throw e;
+        if (!Callers.isSuperuser(request.authInfo)) {
+            checkAccounts(request);
         }
         pending.add(zxid, growth);
         if (tree().heapBytes() > shares.tree() / 2

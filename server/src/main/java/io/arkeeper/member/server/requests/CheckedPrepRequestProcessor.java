@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.jute.Record;
+import org.apache.zookeeper.DeleteContainerRequest;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -22,8 +23,9 @@ import org.apache.zookeeper.txn.ErrorTxn;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /**
- * Prepares requests in the leader. It lets the {@link GrowthGuard} refuse a change, gives a request that cannot be read a zxid of
- * its own, and counts changes that the client is not authorized to make. {@link DigestPrediction} replaces ZooKeeper's digests.
+ * Prepares requests in the leader. It lets the {@link GrowthGuard}, its sweep and {@link CounterEnd} refuse a change, gives a request
+ * that cannot be read a zxid of its own, and counts changes that the client is not authorized to make. {@link PendingChanges} corrects
+ * ZooKeeper's records of the changes in flight, and {@link DigestPrediction} replaces its digests.
  *
  * <p>ZooKeeper's {@link PrepRequestProcessor} gives the error of an unreadable request the zxid of the transaction before it.
  * Followers then have two transactions with the same zxid, and end their process when the leader commits the other one.
@@ -38,6 +40,7 @@ public final class CheckedPrepRequestProcessor extends PrepRequestProcessor {
     private final RequestProcessor next;
     private final ClientRecorder clients;
     private final GrowthGuard growth;
+    private final CounterEnd counterEnd;
     private final Predicate<Request> awaitTurn;
     private final ReadableRequests readable = new ReadableRequests();
     private final CounterSet unauthorized =
@@ -58,6 +61,7 @@ public final class CheckedPrepRequestProcessor extends PrepRequestProcessor {
         super(server, new DigestPrediction(server, next));
         this.clients = clients;
         this.growth = growth;
+        this.counterEnd = new CounterEnd(server);
         this.awaitTurn = awaitTurn;
         this.server = server;
         this.next = next;
@@ -73,8 +77,22 @@ public final class CheckedPrepRequestProcessor extends PrepRequestProcessor {
             // ZooKeeper checks this only if the flags ask for a time to live, but no tree can apply the transaction.
             throw new KeeperException.BadArgumentsException(create.getPath());
         }
+        if (record instanceof DeleteContainerRequest deletion) {
+            growth.sweep().requireDue(request, deletion.getPath());
+        }
         int version = GuardedWrites.before(server, request, record);
-        growth.prepare(request, record, () -> super.pRequest2Txn(type, zxid, request, record));
+        try {
+            growth.prepare(request, record, () -> {
+                super.pRequest2Txn(type, zxid, request, record);
+                PendingChanges.correct(server, request);
+                counterEnd.check(request, record);
+            });
+        } catch (KeeperException | RuntimeException e) {
+            // ZooKeeper takes back only a multi, only after a KeeperException, and can then lose an earlier change's
+            // record.
+            ServerAccess.takeBack(server, request);
+            throw e;
+        }
         GuardedWrites.after(server, request, version);
         CounterAdvance.after(server, request);
     }
@@ -100,9 +118,9 @@ public final class CheckedPrepRequestProcessor extends PrepRequestProcessor {
     @Override
     protected void pRequest(Request request) throws RequestProcessorException {
         prepare(request);
-        for (Optional<Request> deletion = growth.nextDeletion();
+        for (Optional<Request> deletion = growth.sweep().nextDeletion();
                 deletion.isPresent() && !hasTermEnded;
-                deletion = growth.nextDeletion()) {
+                deletion = growth.sweep().nextDeletion()) {
             deletion.get().prepStartTime = Time.currentElapsedTime(); // for ZooKeeper's metric
             prepare(deletion.get());
         }

@@ -30,6 +30,7 @@ public final class CounterAdvance {
     static void after(ZooKeeperServer server, Request request) {
         if (request.type != OpCode.multi
                 || !(request.getTxn() instanceof CreateTxn create)
+                || create.getParentCVersion() == CounterEnd.OVERFLOWED
                 || !Callers.isSuperuser(request.authInfo)) {
             return;
         }

@@ -30,8 +30,7 @@ import org.apache.zookeeper.txn.TxnHeader;
  * Gives each prepared transaction the digest that the tree will have after it.
  *
  * <p>ZooKeeper predicts it from the records with which it checks requests, and these follow other rules than the tree. This
- * class applies the finished transaction, by the rules of {@link DataTree}, to copies of the stats. ZooKeeper's records stay
- * as they are, so responses and the names of sequential znodes do too.
+ * class applies the finished transaction, by the rules of {@link DataTree}, to copies of the stats.
  *
  * <p><b>Invariant:</b> {@code pending} has each znode that a transaction changes, until the tree has applied that transaction.
  * So no thread changes a znode that this class reads from the tree, and it needs no lock. It lives for one term, and all

@@ -1,6 +1,7 @@
 package org.apache.zookeeper.server.quorum;
 
 import io.arkeeper.core.database.Zxid;
+import io.arkeeper.member.server.growth.ContainerSweep;
 import io.arkeeper.member.server.growth.GrowthGuard;
 import io.arkeeper.member.server.hold.AppliedRequest;
 import io.arkeeper.member.server.hold.HoldableConnection;
@@ -127,8 +128,7 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
                 prepRequestProcessor,
                 Integer.getInteger("znode.container.checkIntervalMs", (int) TimeUnit.MINUTES.toMillis(1)),
                 Integer.getInteger("znode.container.maxPerMinute", 10_000),
-                // ZooKeeper's default would delete stored containers that never had a child, after five minutes
-                Long.getLong("znode.container.maxNeverUsedIntervalMs", 0)));
+                ContainerSweep.neverUsedMillis()));
     }
 
     @Override

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Named.named;
 import io.arkeeper.member.server.requests.RandomRequests.Mix;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,11 +16,9 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.server.Request;
-import org.apache.zookeeper.server.RequestRecord;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -136,31 +133,5 @@ final class DigestPredictionTest {
         } finally {
             ZooKeeperServer.setCloseSessionTxnEnabled(before);
         }
-    }
-
-    @Test
-    void theTransactionsAreThoseOfPlainZooKeeper() throws Exception {
-        for (int seed = 0; seed < SEEDS / 4; seed++) {
-            assertThat(transactions(PipelinedLeader.member(folder), seed))
-                    .as("seed %d", seed)
-                    .isEqualTo(transactions(PipelinedLeader.plain(folder), seed));
-        }
-    }
-
-    /** Responses and stats follow from them. */
-    private static List<String> transactions(PipelinedLeader leader, int seed) throws Exception {
-        List<String> all = new ArrayList<>();
-        new RandomRequests(leader, seed, Mix.ODD)
-                .run(
-                        400,
-                        committed -> all.add("%x %d %b %s"
-                                .formatted(
-                                        committed.getHdr().getZxid(),
-                                        committed.getHdr().getType(),
-                                        committed.getTxnDigest() != null,
-                                        HexFormat.of()
-                                                .formatHex(RequestRecord.fromRecord(committed.getTxn())
-                                                        .readBytes()))));
-        return all;
     }
 }

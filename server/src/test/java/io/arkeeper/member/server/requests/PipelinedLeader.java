@@ -17,7 +17,9 @@ import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.DeleteContainerRequest;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -46,6 +48,7 @@ public final class PipelinedLeader {
     private final ZooKeeperServer server;
     private final Preparation preparation;
     private final Deque<Request> inFlight = new ArrayDeque<>();
+    private boolean isSerial;
 
     private PipelinedLeader(Path folder, boolean isPlain) throws IOException {
         FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
@@ -65,6 +68,9 @@ public final class PipelinedLeader {
             @Override
             public void processRequest(Request request) {
                 inFlight.add(request);
+                if (isSerial) {
+                    server.processTxn(request);
+                }
             }
 
             @Override
@@ -99,6 +105,12 @@ public final class PipelinedLeader {
 
     public static PipelinedLeader member(Path folder) throws IOException {
         return new PipelinedLeader(folder, false);
+    }
+
+    /** From now on it applies each transaction before it prepares the next, and {@link #commit} only returns them. */
+    PipelinedLeader serial() {
+        isSerial = true;
+        return this;
     }
 
     public static Op creation(String path) {
@@ -146,6 +158,11 @@ public final class PipelinedLeader {
         prepare(session, OpCode.closeSession, RequestRecord.fromBytes(new byte[0]));
     }
 
+    /** The request with which ZooKeeper's sweep deletes a znode that it has picked earlier. */
+    void prepareSweep(String path) {
+        prepare(0, OpCode.deleteContainer, new DeleteContainerRequest(path));
+    }
+
     private void prepare(long session, int type, RequestRecord record) {
         server.getSessionTracker().trackSession(session, 30_000);
         List<Id> ids = List.of(session == SUPERUSER ? new Id("super", "") : new Id("ip", "10.0.0.1"));
@@ -163,8 +180,19 @@ public final class PipelinedLeader {
     /** Applies the oldest transaction. */
     public Request commit() {
         Request request = inFlight.remove();
-        server.processTxn(request);
+        if (!isSerial) {
+            server.processTxn(request);
+        }
         return request;
+    }
+
+    /** Applies all transactions, and returns what the client of each is told. */
+    List<Code> outcomes() {
+        List<Code> outcomes = new ArrayList<>();
+        while (!inFlight.isEmpty()) {
+            outcomes.add(Code.get(server.processTxn(inFlight.remove()).err));
+        }
+        return outcomes;
     }
 
     public List<Request> commitAll() {

@@ -1,9 +1,12 @@
 package io.arkeeper.member.server.requests;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
@@ -16,6 +19,7 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.server.Request;
 
@@ -39,7 +43,9 @@ public final class RandomRequests {
     private final PipelinedLeader leader;
     private final Random random;
     private final Mix mix;
+    private final Set<String> atEnd = new HashSet<>(List.of("/full", "/nearly-full"));
     private long firstSession = 1;
+    private boolean isPlainRight;
 
     public RandomRequests(PipelinedLeader leader, long seed, Mix mix) throws KeeperException {
         this.leader = leader;
@@ -50,7 +56,17 @@ public final class RandomRequests {
         leader.addParent("/nearly-full", Integer.MAX_VALUE - 5);
         if (mix != Mix.USUAL && random.nextInt(4) == 0) {
             leader.addParent("/", Integer.MAX_VALUE - 5);
+            atEnd.add("");
         }
+    }
+
+    /**
+     * Leaves out what plain ZooKeeper gets wrong with nothing in flight: the sweep's deletions, and a second creation in one {@code
+     * multi} below a parent at the end of its counter.
+     */
+    RandomRequests wherePlainIsRight() {
+        isPlainRight = true;
+        return this;
     }
 
     /** @param committed is told each transaction right after the leader has applied it */
@@ -74,14 +90,23 @@ public final class RandomRequests {
         switch (random.nextInt(mix == Mix.USUAL ? 15 : 16)) {
             case 0 -> leader.prepareClose(firstSession++);
             case 1, 2 -> leader.prepare(session, OpCode.setACL, new SetACLRequest(anyPath(), Ids.OPEN_ACL_UNSAFE, -1));
-            case 3 -> leader.prepare(session, OpCode.deleteContainer, new DeleteContainerRequest(child()));
+            case 3 -> {
+                if (!isPlainRight) {
+                    leader.prepare(session, OpCode.deleteContainer, new DeleteContainerRequest(child()));
+                } else {
+                    leader.prepare(session, OpCode.delete, new DeleteRequest(child(), -1));
+                }
+            }
             case 4 -> {
                 Op create = Op.create(pick(PARENTS) + "/n-", data(), Ids.OPEN_ACL_UNSAFE, sequential());
                 leader.prepare(session, OpCode.create2, create.toRequestRecord());
             }
             case 5, 6, 7, 8 -> {
+                Set<String> counted = new HashSet<>();
                 List<Op> operations = Stream.generate(this::operation)
                         .limit(1 + random.nextInt(3))
+                        .filter(operation -> !isPlainRight
+                                || parentAtEnd(operation).map(counted::add).orElse(true))
                         .toList();
                 leader.prepare(session, OpCode.multi, new MultiOperationRecord(operations));
             }
@@ -95,6 +120,12 @@ public final class RandomRequests {
                 leader.prepare(session, operation.getType(), operation.toRequestRecord());
             }
         }
+    }
+
+    private Optional<String> parentAtEnd(Op operation) {
+        String path = operation.getPath();
+        return Optional.of(path.substring(0, path.lastIndexOf('/')))
+                .filter(parent -> operation instanceof Op.Create && atEnd.contains(parent));
     }
 
     private Op operation() {

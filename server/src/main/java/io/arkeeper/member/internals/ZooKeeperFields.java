@@ -12,14 +12,17 @@ import java.util.Queue;
 import java.util.Set;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.ExpiryQueue;
 import org.apache.zookeeper.server.NIOServerCnxn;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.NodeHashMap;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.RequestRecord;
 import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.SessionTrackerImpl;
 import org.apache.zookeeper.server.WorkerService.WorkRequest;
 import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.quorum.LeaderSessionTracker;
 import org.apache.zookeeper.server.watch.IWatchManager;
 
 /** All fields of ZooKeeper that the member reaches by reflection, because they have no getter or are final. */
@@ -33,7 +36,10 @@ public final class ZooKeeperFields {
     private static final VarHandle ANSWERS = handle(NIOServerCnxn.class, "outgoingBuffers", Queue.class);
     private static final VarHandle READY = handle(ioWorkRequest(), "cnxn", NIOServerCnxn.class);
     private static final VarHandle OUTPUT = handle(BinaryOutputArchive.class, "out", DataOutput.class);
+    private static final VarHandle GLOBAL_SESSIONS =
+            handle(LeaderSessionTracker.class, "globalSessionTracker", SessionTrackerImpl.class);
     private static final Field SERVER = finalField(ServerCnxn.class, "zkServer");
+    private static final Field EXPIRY_QUEUE = finalField(SessionTrackerImpl.class, "sessionExpiryQueue");
 
     private ZooKeeperFields() {}
 
@@ -74,12 +80,25 @@ public final class ZooKeeperFields {
         return (OutputStream) OUTPUT.get(archive);
     }
 
-    /** The only field that the member writes. */
+    /** The tracker, and thread, that expires the sessions of all members. */
+    public static SessionTrackerImpl globalSessions(LeaderSessionTracker tracker) {
+        return (SessionTrackerImpl) GLOBAL_SESSIONS.get(tracker);
+    }
+
     public static void setServer(ServerCnxn connection, ZooKeeperServer server) {
+        set(SERVER, connection, server);
+    }
+
+    /** Call it before the tracker starts. */
+    public static void setExpiryQueue(SessionTrackerImpl tracker, ExpiryQueue<SessionTrackerImpl.SessionImpl> queue) {
+        set(EXPIRY_QUEUE, tracker, queue);
+    }
+
+    private static void set(Field field, Object owner, Object value) {
         try {
-            SERVER.set(connection, server);
+            field.set(owner, value);
         } catch (IllegalAccessException e) {
-            throw changed(ServerCnxn.class, e);
+            throw changed(field.getDeclaringClass(), e);
         }
     }
 

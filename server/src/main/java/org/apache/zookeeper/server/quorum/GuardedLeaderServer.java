@@ -10,6 +10,7 @@ import io.arkeeper.member.server.hold.LeaderTerm;
 import io.arkeeper.member.server.peer.LeaderBacklog;
 import io.arkeeper.member.server.peer.MemberDatabase;
 import io.arkeeper.member.server.peer.ServerHooks;
+import io.arkeeper.member.server.peer.SessionExpiryQueue;
 import io.arkeeper.member.server.requests.CheckedPrepRequestProcessor;
 import io.arkeeper.member.server.requests.ClientRecorder;
 import io.arkeeper.member.server.requests.OrderedSync;
@@ -66,6 +67,13 @@ final class GuardedLeaderServer extends LeaderZooKeeperServer {
     @Override
     public ServerStats serverStats() {
         return hooks.stats();
+    }
+
+    @Override
+    public void createSessionTracker() {
+        super.createSessionTracker();
+        SessionExpiryQueue.install(
+                (LeaderSessionTracker) sessionTracker, getZKDatabase().getSessionWithTimeOuts(), tickTime);
     }
 
     @Override

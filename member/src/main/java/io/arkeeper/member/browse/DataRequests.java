@@ -120,7 +120,7 @@ public final class DataRequests {
         if (asked.czxid().isPresent() && asked.czxid().get() != created) {
             return ZnodeChanges.CONFLICT;
         }
-        return changes.write(change.user(), change.path(), data(change), asked.version());
+        return changes.write(change.user(), change.path(), data(change), created, asked.version());
     }
 
     private Map<String, Object> read(Tree request, Work work) throws InterruptedException {

@@ -6,6 +6,7 @@ import io.arkeeper.core.Sha256;
 import io.arkeeper.core.data.DeletionPreview;
 import io.arkeeper.member.server.StoredTree;
 import io.arkeeper.member.server.StoredTree.Znode;
+import io.arkeeper.member.server.requests.GuardedWrites;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -19,14 +20,14 @@ import org.apache.zookeeper.data.Stat;
 /** The znodes of a subtree with their versions, and the transactions that delete them, the last znode first. */
 final class Deletion {
 
-    private static final int MOST_ZNODES = 200_000; // their list takes 5 MB, and one request must suffice
+    private static final int MOST_ZNODES = 200_000; // their list takes 7 MB, and one request must suffice
     private static final int PER_TRANSACTION = 2000; // members apply nothing else meanwhile
     private static final int LISTED = 20;
     private static final int REQUEST_BYTES = 17; // header and end of a multi request
     private static final int OPERATION_BYTES = 17; // beside the path
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Doomed(byte[] path, int version) {}
+    private record Doomed(byte[] path, long czxid, long mzxid, int aversion) {}
 
     private final List<Doomed> znodes = new ArrayList<>();
     private final int requestBytes;
@@ -61,7 +62,7 @@ final class Deletion {
                         found.length,
                         requestBytes);
             }
-            znodes.add(new Doomed(found, stat.getVersion()));
+            znodes.add(new Doomed(found, stat.getCzxid(), stat.getMzxid(), stat.getAversion()));
             if (stat.getEphemeralOwner() != 0 && ephemerals++ < LISTED) {
                 firstEphemerals.add(next.get().pathText());
             }
@@ -106,9 +107,16 @@ final class Deletion {
             if (bytes > requestBytes) {
                 break;
             }
-            deletes.add(Op.delete(path(i), checksVersions ? znodes.get(i).version() : -1));
+            deletes.add(Op.delete(path(i), condition(znodes.get(i))));
         }
         return deletes;
+    }
+
+    /** A version alone would also match a znode that was created again. */
+    private int condition(Doomed znode) {
+        return checksVersions
+                ? GuardedWrites.condition(znode.czxid(), znode.mzxid(), znode.aversion())
+                : GuardedWrites.sameZnode(znode.czxid(), GuardedWrites.ANY_VERSION);
     }
 
     DeletionPreview preview() {

@@ -7,6 +7,7 @@ import io.arkeeper.core.data.DataRequest;
 import io.arkeeper.core.data.Deleted;
 import io.arkeeper.member.browse.Refusal.Kind;
 import io.arkeeper.member.server.StoredTree;
+import io.arkeeper.member.server.requests.GuardedWrites;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,13 +46,14 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
         ZooKeeper open(String user) throws IOException, InterruptedException;
     }
 
-    DataAnswer write(String user, String path, byte[] data, int version) throws InterruptedException {
+    DataAnswer write(String user, String path, byte[] data, long czxid, int version) throws InterruptedException {
         requireFit(path, data, changeable(path).length);
         if (version == -1) { // with which ZooKeeper would overwrite any version
             throw new Refusal(Kind.BAD_INPUT, "the version is -1, expected the one that the change is based on");
         }
         try (ZooKeeper session = open(user)) {
-            return new DataAnswer.Written(session.setData(path, data, version).getVersion());
+            return new DataAnswer.Written(session.setData(path, data, GuardedWrites.sameZnode(czxid, version))
+                    .getVersion());
         } catch (KeeperException.BadVersionException e) {
             return CONFLICT;
         } catch (KeeperException e) {
@@ -107,7 +109,8 @@ public record ZnodeChanges(Sessions sessions, int requestBytes, Consumer<String>
         }
         try (ZooKeeper session = open(asked.change().user())) {
             return new DataAnswer.Written(
-                    session.setACL(path, acl, asked.version()).getAversion());
+                    session.setACL(path, acl, GuardedWrites.sameZnode(asked.czxid(), asked.version()))
+                            .getAversion());
         } catch (KeeperException e) {
             throw switch (e.code()) {
                 case BADVERSION -> changed;

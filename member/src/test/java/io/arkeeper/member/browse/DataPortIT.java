@@ -2,12 +2,17 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.data.DataRequest;
+import io.arkeeper.core.data.DeletionPreview;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.member.server.EmbeddedServer;
 import io.arkeeper.member.server.StoredTree;
+import io.arkeeper.member.server.login.Superuser;
+import io.arkeeper.member.server.login.SuperuserScheme;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
 import io.arkeeper.testing.GoldenJson;
@@ -15,10 +20,13 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -158,6 +166,12 @@ final class DataPortIT {
 
     /** Deletes a new znode with 250 children, and disturbs that just before one of its three transactions. */
     private void delete(String path, int transaction, Disturbance disturbance) throws Exception {
+        delete(path, transaction, DeletionPreview::fingerprint, disturbance);
+    }
+
+    private void delete(
+            String path, int transaction, Function<DeletionPreview, String> confirmed, Disturbance disturbance)
+            throws Exception {
         member.create(path, "");
         try (ZooKeeper client = new ZooKeeper(member.clients(), 10_000, _ -> {})) {
             client.multi(IntStream.range(0, 250)
@@ -166,7 +180,7 @@ final class DataPortIT {
                     .toList());
         }
         ZnodeChanges changes = new ZnodeChanges(
-                _ -> new ZooKeeper(member.clients(), 10_000, _ -> {}) {
+                _ -> new SuperuserClient() {
                     private int sent;
 
                     @Override
@@ -180,7 +194,89 @@ final class DataPortIT {
                 REQUEST_BYTES,
                 log::add);
         changes.delete(
-                tree(), "jane", path, changes.deletion(tree(), path).preview().fingerprint());
+                tree(),
+                "jane",
+                path,
+                confirmed.apply(changes.deletion(tree(), path).preview()));
+    }
+
+    private static class SuperuserClient extends ZooKeeper {
+
+        SuperuserClient() throws IOException {
+            super(member.clients(), 10_000, _ -> {});
+            addAuthInfo(SuperuserScheme.NAME, Superuser.credentials());
+        }
+    }
+
+    private static void recreate(ZooKeeper client, String path) throws KeeperException, InterruptedException {
+        client.delete(path, -1);
+        client.create(path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    private static String ofZnodes(DeletionPreview preview) {
+        return preview.znodesFingerprint().orElseThrow();
+    }
+
+    @Test
+    void aZnodeThatIsCreatedAgainDuringADeletionIsKept_whicheverFingerprintWasConfirmed() {
+        assertThatThrownBy(() -> delete("/d", 2, client -> recreate(client, "/d/n100")))
+                .hasMessageContaining("a client changed the rest");
+        assertThatThrownBy(() -> delete("/e", 2, DataPortIT::ofZnodes, client -> recreate(client, "/e/n100")))
+                .hasMessageContaining("a client changed the rest");
+        assertThat(List.of(children("/d"), children("/e"))).containsExactly(150, 150);
+    }
+
+    @Test
+    void aNewAclStopsADeletion_unlessOnlyTheZnodesWereConfirmed() throws Exception {
+        assertThatThrownBy(() -> delete("/f", 2, client -> client.setACL("/f/n100", ZooDefs.Ids.READ_ACL_UNSAFE, -1)))
+                .hasMessageContaining("a client changed the rest");
+
+        delete("/g", 2, DataPortIT::ofZnodes, client -> {
+            client.setACL("/g/n100", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+            client.setData("/g/n101", new byte[1], -1);
+        });
+
+        assertThat(exists("/g")).isFalse();
+    }
+
+    /** Changes a new znode, and disturbs that after the member has compared the znode with the request. */
+    private Map<String, Object> change(Class<?> type, String path, Disturbance disturbance) throws Exception {
+        member.create(path, "");
+        ZnodeChanges changes = new ZnodeChanges(
+                _ -> {
+                    ZooKeeper client = new SuperuserClient();
+                    assertThatCode(() -> disturbance.happen(client)).doesNotThrowAnyException();
+                    return client;
+                },
+                REQUEST_BYTES,
+                log::add);
+        String request =
+                "{'path':'%s','user':'jane','data':[],'version':0,'czxid':'0x%x','acl':[{'kept':0,'permissions':'r'}]}"
+                        .formatted(
+                                path, ZnodePaths.existing(tree(), path).stat().getCzxid());
+        return new DataRequests(
+                        () -> Optional.of(tree()),
+                        changes,
+                        new SubtreeSampler(Optional::empty, InstantSource.system()),
+                        _ -> Optional.empty())
+                .answer(type, Tree.strict(JSON.std.mapFrom(request.replace('\'', '"'))));
+    }
+
+    @Test
+    void aZnodeThatIsCreatedAgainGetsNeitherTheDataNorTheAclOfTheFormerOne() throws Exception {
+        assertThat(change(DataRequest.Write.class, "/h", client -> recreate(client, "/h")))
+                .isEqualTo(ZnodeChanges.CONFLICT.toMap());
+        assertThatThrownBy(() -> change(DataRequest.Acl.class, "/i", client -> recreate(client, "/i")))
+                .hasMessageContaining("another client has changed");
+    }
+
+    @Test
+    void newDataDoNotStopAChangeOfTheAcl_andANewAclNoChangeOfTheData() throws Exception {
+        assertThat(change(
+                        DataRequest.Write.class, "/j", client -> client.setACL("/j", ZooDefs.Ids.READ_ACL_UNSAFE, -1)))
+                .containsEntry("version", 1);
+        assertThat(change(DataRequest.Acl.class, "/k", client -> client.setData("/k", new byte[1], -1)))
+                .containsEntry("version", 1);
     }
 
     private static int children(String path) {

@@ -4,8 +4,10 @@ import io.arkeeper.core.Sha256;
 import io.arkeeper.member.activity.Callers;
 import java.nio.ByteBuffer;
 import java.util.function.IntConsumer;
+import java.util.function.ToIntFunction;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.proto.CheckVersionRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
@@ -16,26 +18,37 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.txn.SetDataTxn;
 
 /**
- * Gives two meanings to an expected version below -1 in a request of the superuser, for {@code import} and {@code
- * restore --path}. In a {@code setData} of a {@code multi} it is a {@link #raiseTo new data version}, and anywhere else
- * a {@link #condition}. Other clients get {@code BadVersion} for both, and so does the superuser from an older leader.
+ * Gives two meanings to an expected version below -1 in a request of the superuser, for the console, {@code import} and
+ * {@code restore --path}. In a {@code setData} of a {@code multi} it is a {@link #raiseTo new data version}, and anywhere else
+ * a {@link #condition} or {@link #sameZnode}. Other clients get {@code BadVersion} for both, and so does the superuser from an older leader.
  *
  * <p>The transactions are ordinary ones: each states the znode's new version, so members of any version apply it.
  */
 public final class GuardedWrites {
 
-    private static final int ANY_VERSION = -1;
+    public static final int ANY_VERSION = -1;
+
+    private static final long ANY_ZXID = -1;
 
     private GuardedWrites() {}
 
     /**
      * The expected version with which a request succeeds only if the znode still has these fields of its stat. It is a
-     * hash of 30 bits, so one changed znode in a billion passes for unchanged.
+     * hash of 30 bits, so at most three changed znodes in a billion pass for unchanged.
      */
     public static int condition(long czxid, long mzxid, int aversion) {
         ByteBuffer stat = ByteBuffer.allocate(20).putLong(czxid).putLong(mzxid).putInt(aversion);
         return Integer.MIN_VALUE
                 | (ByteBuffer.wrap(Sha256.create().digest(stat.array())).getInt() >>> 2);
+    }
+
+    /**
+     * The expected version that acts like the given one, but only on the znode with this czxid. Leaders before 0.7.0 refuse it.
+     *
+     * @param version of the ACL for {@code setACL}, and otherwise of the data; or {@link #ANY_VERSION}
+     */
+    public static int sameZnode(long czxid, int version) {
+        return condition(czxid, ANY_ZXID, version);
     }
 
     /** The expected version with which any znode gets this data version, or its next one if that is higher. */
@@ -62,7 +75,8 @@ public final class GuardedWrites {
                 }
             }
             case SetDataRequest set -> check(server, set.getPath(), set.getVersion(), set::setVersion);
-            case SetACLRequest set -> check(server, set.getPath(), set.getVersion(), set::setVersion);
+            case SetACLRequest set ->
+                check(server, set.getPath(), set.getVersion(), StatPersisted::getAversion, set::setVersion);
             case DeleteRequest delete -> check(server, delete.getPath(), delete.getVersion(), delete::setVersion);
             case CheckVersionRequest check -> check(server, check.getPath(), check.getVersion(), check::setVersion);
             case null, default -> {}
@@ -75,13 +89,24 @@ public final class GuardedWrites {
         return ServerAccess.hasPendingStat(server, path, stat -> stat.getVersion() < 0);
     }
 
-    /** ZooKeeper itself refuses a condition that stays in the request. */
     private static void check(ZooKeeperServer server, String path, int expected, IntConsumer replace) {
+        check(server, path, expected, StatPersisted::getVersion, replace);
+    }
+
+    /** ZooKeeper itself refuses a condition that stays in the request. */
+    private static void check(
+            ZooKeeperServer server,
+            String path,
+            int expected,
+            ToIntFunction<StatPersisted> version,
+            IntConsumer replace) {
         if (expected < ANY_VERSION
                 && ServerAccess.hasPendingStat(
                         server,
                         path,
-                        stat -> expected == condition(stat.getCzxid(), stat.getMzxid(), stat.getAversion()))) {
+                        stat -> expected == condition(stat.getCzxid(), stat.getMzxid(), stat.getAversion())
+                                || expected == sameZnode(stat.getCzxid(), version.applyAsInt(stat))
+                                || expected == sameZnode(stat.getCzxid(), ANY_VERSION))) {
             replace.accept(ANY_VERSION);
         }
     }

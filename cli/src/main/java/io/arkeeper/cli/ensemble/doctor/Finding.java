@@ -51,7 +51,11 @@ public record Finding(
 
     /** A member that does not serve is a cause of a lost quorum, and as urgent. */
     public Finding asCauseIn(EnsembleHealth health) {
-        return health.hasQuorum() ? this : new Finding(code, Severity.CRITICAL, pod, sentence, advice, quotedLog);
+        return health.hasQuorum() ? this : asCritical();
+    }
+
+    public Finding asCritical() {
+        return new Finding(code, Severity.CRITICAL, pod, sentence, advice, quotedLog);
     }
 
     /** The most urgent first, and otherwise in the given order. */

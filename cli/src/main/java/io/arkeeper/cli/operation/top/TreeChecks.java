@@ -123,14 +123,15 @@ record TreeChecks(List<MemberLoad> members, LoadNames names, String raiseHeap) {
                 ? "is at its end, so"
                 : "has used %d%% of its range. After %d more children,"
                         .formatted((int) (100 * counter.usedRatio()), counter.left());
-        return FindingCode.SEQUENCE_COUNTER.found(
-                "The sequence counter of %s %s sequential names repeat there, and two clients can hold one lock."
+        Finding finding = FindingCode.SEQUENCE_COUNTER.found(
+                "The sequence counter of %s %s numbers repeat there, and a sequential znode is refused while another has the last number."
                         .formatted(names.path(counter.path()), state),
                 "if clients create sequential znodes there, %s (docs/connect.md#sequence-counters)"
                         .formatted(
                                 counter.path().equals("/")
                                         ? "give them another parent"
                                         : "stop them, delete the parent, and create it again"));
+        return counter.left() == 0 ? finding.asCritical() : finding;
     }
 
     private Optional<Finding> quotas(List<String> paths) {

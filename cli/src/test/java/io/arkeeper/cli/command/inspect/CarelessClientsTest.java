@@ -192,9 +192,9 @@ final class CarelessClientsTest {
         counters.add(new LoadReport.SequenceCounter("/locks/b", 500_000_000));
 
         assertThat(run("doctor"))
+                .containsPattern("critical sequence-counter]\\R.* /locks/a is at its end")
                 .contains(
                         "[warning sequence-counter]",
-                        "/locks/a is at its end",
                         "/locks/b has used 76% of its range. After 500000000 more children",
                         "delete the parent");
     }

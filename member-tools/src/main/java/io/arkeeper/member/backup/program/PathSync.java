@@ -127,7 +127,7 @@ final class PathSync {
                 .ifPresent(warnings::add);
         named(planned, step -> step.kind().setsCounter() && step.number() > HIGH_COUNTER)
                 .map(
-                        "the sequence counter of %s will be past three quarters of its range, at whose end a lock can have two holders; reset it afterwards, see docs/connect.md#sequence-counters"
+                        "the sequence counter of %s will be past three quarters of its range, at whose end sequential znodes are refused; reset it afterwards, see docs/connect.md#sequence-counters"
                                 ::formatted)
                 .ifPresent(warnings::add);
         return warnings;

@@ -19,6 +19,7 @@ Usage: compact (splitList "\n" (include "zookeeper.problems" .))
 {{- include "zookeeper.problems.requests" . }}
 {{- include "zookeeper.problems.names" . }}
 {{- include "zookeeper.problems.extraConfig" . }}
+{{- include "zookeeper.problems.numbers" . }}
 {{- include "zookeeper.problems.chroots" . }}
 {{- include "zookeeper.problems.image" . }}
 {{- include "zookeeper.problems.storage" . }}

@@ -9,6 +9,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.arkeeper.core.FixedKeys;
 import io.arkeeper.core.GuardKeys;
+import io.arkeeper.core.NumberKeys;
 import io.arkeeper.core.OwnedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,8 @@ class ChartFilesTest {
                 + ",\n\"member\": "
                 + MemberValue.all().stream().map(GSON::toJson).collect(Collectors.joining(",\n", "[\n", "\n]"))
                 + ",\n\"ownedKeys\": " + lines(OwnedKeys.all()) + ",\n\"fixedKeys\": " + lines(FixedKeys.all())
-                + ",\n\"guardKeys\": " + lines(GuardKeys.all()) + "}\n";
+                + ",\n\"guardKeys\": " + lines(GuardKeys.all()) + ",\n\"numberKeys\": " + lines(NumberKeys.all())
+                + "}\n";
     }
 
     /** The schema as JSON, with its properties at the end, one per line. */

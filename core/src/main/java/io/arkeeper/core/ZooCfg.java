@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param clientCnxns connections per client address, 0 = unlimited
  * @param snapRetain snapshots kept by the purge
  * @param purgeHours hours between purges, 0 = only when a volume runs low
- * @param others further keys with their values, none of them {@link OwnedKeys reserved}
+ * @param others further keys with their values, none of them {@link OwnedKeys reserved} or {@link NumberKeys unusable}
  * @param limits how much of the member's resources clients can use
  * @param auditLog whether each change that a client makes is logged
  */
@@ -45,9 +45,11 @@ public record ZooCfg(
 
     public ZooCfg {
         others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
-        List<String> refused = Stream.concat(
+        List<String> refused = Stream.of(
                         others.keySet().stream().map(OwnedKeys::refusal).flatMap(Optional::stream),
-                        unknownDigests(others))
+                        unknownDigests(others),
+                        NumberKeys.refusals(others, timings.tick()).stream())
+                .flatMap(sentences -> sentences)
                 .toList();
         if (!refused.isEmpty()) {
             throw new InvalidSettings(refused);

@@ -153,6 +153,22 @@ class ZooCfgTest {
                         "extraConfig.%s is 'SHA-265', expected a digest that Java knows; use SHA-256".formatted(key));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            snapSizeLimitInKb           | 0          | a size other than 0; use -1 for no limit
+            maxBatchSize                | 2147483647 | a number that fits into the heap; use 0 for no limit
+            cnxTimeout                  | 5s         | milliseconds, 0 or more; use 1000
+            quorum.cnxn.threads.size    | ``         | a whole number up to 2147483647; use 20
+            minSessionTimeout           | 40001      | at most maxSessionTimeout (40000); lower it, or raise maxSessionTimeout
+            maxSessionTimeout           | 3999       | at least minSessionTimeout (4000); raise it, or lower minSessionTimeout
+            connectToLearnerMasterLimit | 2147483647 | at most 1073741 ticks; use 0 for initTicks
+            """)
+    void refusesANumberWithWhichZooKeeperCannotRun(String key, String given, String expected) {
+        assertThatThrownBy(() -> with(key, given))
+                .isInstanceOf(InvalidSettings.class)
+                .hasMessage("extraConfig.%s is '%s', expected %s".formatted(key, given, expected));
+    }
+
     @Test
     void refusesAllFurtherKeysThatAreTheMembersOwn() {
         Map<String, String> owned = Map.of("zooCfg.dataDir", "/tmp", "zooCfg.server.1", "a:1:2", "zooCfg.ok", "1");

@@ -252,7 +252,8 @@ final class Translation {
     /** A problem of a key, with the name that the user has written. */
     String inUsersWords(String problem) {
         String key = problem.split(" ", 2)[0];
-        return sources.getOrDefault(key, key) + problem.substring(key.length());
+        return sources.getOrDefault(key.replaceFirst("^extraConfig[.]", "zooCfg."), key)
+                + problem.substring(key.length());
     }
 
     List<String> warnings() {

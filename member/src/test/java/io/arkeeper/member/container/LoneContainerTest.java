@@ -190,6 +190,13 @@ final class LoneContainerTest {
     }
 
     @Test
+    void aNumberWithWhichZooKeeperCannotRun_isRefusedByItsVariable() {
+        assertThatExceptionOfType(InvalidSettings.class)
+                .isThrownBy(() -> prepare(null, null, "ZOO_CFG_snapSizeLimitInKb=0"))
+                .withMessage("ZOO_CFG_snapSizeLimitInKb is '0', expected a size other than 0; use -1 for no limit");
+    }
+
+    @Test
     void aServiceThatIsNamedArkeeper_isNoUnknownVariable() throws IOException {
         assertThat(prepare(null, null, "ARKEEPER_PORT=tcp://10.96.0.7:2181 ARKEEPER_SERVICE_HOST=10.96.0.7")
                         .isAlone())

@@ -51,6 +51,7 @@ public final class PeerLocator implements AutoCloseable {
     record Times(Duration check, Duration keep) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLocator.class);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Times TIMES = new Times(Duration.ofSeconds(1), Duration.ofMinutes(3));
     private static final int MOST_QUESTIONS = 64; // at once; a question to a deleted pod gets no answer
     private static final Executor THREADS =
@@ -150,16 +151,25 @@ public final class PeerLocator implements AutoCloseable {
 
     private void search(PeersService service) {
         while (!closed) {
-            Optional<Duration> pause = schedule.pause();
-            if (pause.isEmpty()) {
-                service.stopWaiting();
-                LockSupport.park();
-            } else {
-                service.next()
-                        .filter(_ -> questions.tryAcquire())
-                        .ifPresent(address -> THREADS.execute(() -> askService(service, address)));
-                pause(pause.get());
+            try {
+                searchOnce(service);
+            } catch (RuntimeException | Error e) {
+                LOG.warn("the search for other members failed; trying again", e);
+                pause(RETRY_INTERVAL);
             }
+        }
+    }
+
+    private void searchOnce(PeersService service) {
+        Optional<Duration> pause = schedule.pause();
+        if (pause.isEmpty()) {
+            service.stopWaiting();
+            LockSupport.park();
+        } else {
+            service.next()
+                    .filter(_ -> questions.tryAcquire())
+                    .ifPresent(address -> THREADS.execute(() -> askService(service, address)));
+            pause(pause.get());
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +65,10 @@ final class PeerLocatorTest {
     }
 
     private void start(Duration check, Duration keep) {
+        start(check, keep, System::nanoTime);
+    }
+
+    private void start(Duration check, Duration keep, LongSupplier nanos) {
         known.put(THREE.host(SELF.id()), SELF.address());
         run(SELF, SECOND, THIRD);
         locator = new PeerLocator(
@@ -73,8 +78,7 @@ final class PeerLocatorTest {
                 told::add,
                 this::ask,
                 new PeerLocator.Times(check, keep));
-        locator.start(new PeersService(
-                () -> List.of(SERVICE), Optional::empty, Runnable::run, System::nanoTime, new Random()));
+        locator.start(new PeersService(() -> List.of(SERVICE), Optional::empty, Runnable::run, nanos, new Random()));
         await().until(() -> told.size() == 2);
     }
 
@@ -98,6 +102,21 @@ final class PeerLocatorTest {
 
         assertThat(known.isMember(THREE.host(MemberId.ofOrdinal(4)))).isTrue();
         assertThat(known.isMember(THREE.peersHost())).isFalse();
+    }
+
+    @Test
+    void anErrorDoesNotEndTheSearch() {
+        Thread test = Thread.currentThread();
+        AtomicInteger readings = new AtomicInteger();
+
+        start(NEVER, NEVER, () -> {
+            if (!Thread.currentThread().equals(test) && readings.incrementAndGet() == 1) {
+                throw new StackOverflowError("on purpose");
+            }
+            return System.nanoTime();
+        });
+
+        assertThat(told).containsExactlyInAnyOrder(SECOND.id(), THIRD.id());
     }
 
     @Test

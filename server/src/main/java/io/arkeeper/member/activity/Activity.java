@@ -59,7 +59,7 @@ public final class Activity implements AutoCloseable {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TURN - clock.millis() % TURN));
             try {
                 count();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.warn("cannot count requests; trying again", e);
             }
         }

@@ -8,7 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats a task on a thread of its own until it is closed, also after a turn that failed.
+ * Repeats a task on a thread of its own until it is closed. Nothing else ends it, not even an {@link Error}, because
+ * no other thread would notice that.
  *
  * <p>Turns never overlap. Any thread may call {@link #close()}, which neither interrupts a turn nor waits for it. A
  * loop that is closed before its start still runs one turn.
@@ -16,6 +17,8 @@ import org.slf4j.LoggerFactory;
 public final class Loop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
+
+    private static final Duration FALLBACK_PAUSE = Duration.ofSeconds(1);
 
     /** What is done at each turn. */
     public interface Turn {
@@ -47,20 +50,29 @@ public final class Loop implements AutoCloseable {
     }
 
     private void run() {
+        do {
+            try {
+                turn.run();
+            } catch (InterruptedException | RuntimeException | Error e) {
+                LOG.warn("{}: a turn failed; trying again", name, e);
+            }
+        } while (!isClosedWithin(nextPause()));
+    }
+
+    private Duration nextPause() {
         try {
-            do {
-                guarded();
-            } while (!closed.await(pause.get().toMillis(), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return pause.get();
+        } catch (RuntimeException | Error e) {
+            LOG.warn("{}: cannot choose its pause; trying again", name, e);
+            return FALLBACK_PAUSE;
         }
     }
 
-    private void guarded() throws InterruptedException {
+    private boolean isClosedWithin(Duration time) {
         try {
-            turn.run();
-        } catch (RuntimeException e) {
-            LOG.warn("{}: a turn failed; trying again", name, e);
+            return closed.await(TimeUnit.MILLISECONDS.convert(time), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            return closed.getCount() == 0; // an interrupt only ends the pause
         }
     }
 

@@ -1,6 +1,7 @@
 package io.arkeeper.member.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.ActivityApi.Caller;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,6 +41,21 @@ final class ActivityTest {
 
     private Tree hour() {
         return Tree.strict(activity.last(Duration.ofHours(1)).toMap());
+    }
+
+    @Test
+    void anErrorDoesNotEndTheCounting() {
+        AtomicInteger attempts = new AtomicInteger();
+        now.set(START.plusMillis(999)); // the next turn is always a millisecond away
+        try (Activity failing = new Activity(now::get, () -> {
+            attempts.incrementAndGet();
+            throw new StackOverflowError("on purpose");
+        })) {
+            now.set(now.get().plusSeconds(10));
+            failing.start();
+
+            await().until(() -> attempts.get() >= 2);
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 final class LoopTest {
@@ -24,6 +25,34 @@ final class LoopTest {
             loop.start();
 
             await().atMost(DEADLINE).until(() -> turns.get() >= 3);
+        }
+    }
+
+    @Test
+    void neitherAnErrorNorAnInterruptEndsIt() {
+        try (Loop loop = new Loop("test", Duration.ofMillis(1), () -> {
+            switch (turns.incrementAndGet()) {
+                case 1 -> throw new StackOverflowError("on purpose");
+                case 2 -> throw new InterruptedException("on purpose");
+                case 3 -> Thread.currentThread().interrupt();
+                default -> {}
+            }
+        })) {
+            loop.start();
+
+            await().atMost(DEADLINE).until(() -> turns.get() >= 4);
+        }
+    }
+
+    @Test
+    void aFailureToChooseThePauseDoesNotEndIt() {
+        Supplier<Duration> failing = () -> {
+            throw new IllegalStateException("on purpose");
+        };
+        try (Loop loop = new Loop("test", failing, turns::incrementAndGet)) {
+            loop.start();
+
+            await().atMost(DEADLINE).until(() -> turns.get() >= 2);
         }
     }
 

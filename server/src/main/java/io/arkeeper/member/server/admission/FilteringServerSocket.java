@@ -45,7 +45,7 @@ public final class FilteringServerSocket extends ServerSocket {
         while (!socket.isClosed()) {
             try {
                 admit(socket.accept());
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | Error e) {
                 if (!socket.isClosed()) {
                     LOG.warn("cannot accept a connection on {} ({})", socket.getLocalSocketAddress(), e.getMessage());
                     LockSupport.parkNanos(PAUSE.toNanos());

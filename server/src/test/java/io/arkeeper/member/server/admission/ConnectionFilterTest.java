@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLHandshakeException;
 import org.apache.zookeeper.server.quorum.auth.QuorumAuth;
 import org.junit.jupiter.api.AfterEach;
@@ -212,6 +213,24 @@ final class ConnectionFilterTest {
         assertThat(refusal()).isEqualTo(RefusalReason.MALFORMED);
         assertThat(client.getInputStream().read()).isEqualTo(-1);
         assertThat(admitted).isEmpty();
+    }
+
+    @Test
+    void aFilteredPortGoesOnAcceptingAfterAnError() throws Exception {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        ServerSocket failsOnce = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()) {
+            @Override
+            public Socket accept() throws IOException {
+                if (hasFailed.compareAndSet(false, true)) {
+                    throw new StackOverflowError("on purpose");
+                }
+                return super.accept();
+            }
+        };
+        try (ServerSocket port = new FilteringServerSocket(failsOnce, filter(FOUR_BYTES, 1, Duration.ofMillis(1)));
+                Socket _ = new Socket(port.getInetAddress(), port.getLocalPort())) {
+            assertThat(refusal()).isEqualTo(RefusalReason.SILENT);
+        }
     }
 
     @Test

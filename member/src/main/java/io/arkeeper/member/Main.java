@@ -178,7 +178,7 @@ public final class Main {
     }
 
     private void fail(MemberFailure failure) {
-        if (failure.code() == MemberExit.UNEXPECTED) {
+        if (failure.code() == MemberExit.UNEXPECTED && failure.getCause() != null) {
             LOG.error(failure.getMessage(), failure);
         } else {
             if (failure.getCause() instanceof NotApplied failed) {

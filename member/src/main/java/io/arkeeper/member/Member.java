@@ -245,7 +245,7 @@ public final class Member {
         running.get().run();
     }
 
-    /** Whether {@link #run()} ends because of the volume. */
+    /** Whether {@link #run()} ends because of the volume or of a thread. */
     boolean hasFailed() {
         return running.flatMap(RunningMember::failure).isPresent();
     }

@@ -310,12 +310,13 @@ public final class RunningMember implements AutoCloseable {
         }
     }
 
-    /** Why the server cannot continue, if the volume is the reason: it is full, fails, or is of another ensemble. */
+    /** Why the server cannot continue: its volume is full, fails or is of another ensemble, or a thread has ended. */
     public Optional<MemberFailure> failure() {
         Path volume = parts.settings().data();
         return fullVolume
                 .or(() -> server.writeFailure().map(failure -> DiskFailures.of(volume, failure)))
-                .or(() -> foreign);
+                .or(() -> foreign)
+                .or(server::threadFailure);
     }
 
     /**

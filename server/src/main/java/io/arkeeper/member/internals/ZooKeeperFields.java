@@ -1,5 +1,8 @@
 package io.arkeeper.member.internals;
 
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.bootstrap.ServerBootstrapConfig;
+import io.netty.util.concurrent.EventExecutor;
 import java.io.DataOutput;
 import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
@@ -10,14 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ExpiryQueue;
 import org.apache.zookeeper.server.NIOServerCnxn;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
+import org.apache.zookeeper.server.NettyServerCnxnFactory;
 import org.apache.zookeeper.server.NodeHashMap;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.RequestRecord;
+import org.apache.zookeeper.server.RequestThrottler;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.SessionTrackerImpl;
 import org.apache.zookeeper.server.WorkerService.WorkRequest;
@@ -34,10 +41,14 @@ public final class ZooKeeperFields {
     private static final VarHandle EPHEMERALS = handle(DataTree.class, "ephemerals", Map.class);
     private static final VarHandle RECORD = handle(Request.class, "request", RequestRecord.class);
     private static final VarHandle ANSWERS = handle(NIOServerCnxn.class, "outgoingBuffers", Queue.class);
-    private static final VarHandle READY = handle(ioWorkRequest(), "cnxn", NIOServerCnxn.class);
+    private static final VarHandle READY = handle(nioClass("IOWorkRequest"), "cnxn", NIOServerCnxn.class);
     private static final VarHandle OUTPUT = handle(BinaryOutputArchive.class, "out", DataOutput.class);
     private static final VarHandle GLOBAL_SESSIONS =
             handle(LeaderSessionTracker.class, "globalSessionTracker", SessionTrackerImpl.class);
+    private static final VarHandle THROTTLER =
+            handle(ZooKeeperServer.class, "requestThrottler", RequestThrottler.class);
+    private static final VarHandle EXPIRER =
+            handle(NIOServerCnxnFactory.class, "expirerThread", nioClass("ConnectionExpirerThread"));
     private static final Field SERVER = finalField(ServerCnxn.class, "zkServer");
     private static final Field EXPIRY_QUEUE = finalField(SessionTrackerImpl.class, "sessionExpiryQueue");
 
@@ -85,6 +96,29 @@ public final class ZooKeeperFields {
         return (SessionTrackerImpl) GLOBAL_SESSIONS.get(tracker);
     }
 
+    /** Empty before the server has started. */
+    public static Optional<Thread> throttler(ZooKeeperServer server) {
+        return Optional.ofNullable((Thread) THROTTLER.get(server));
+    }
+
+    /** The thread that closes silent connections of a configured port. */
+    public static Thread expirer(NIOServerCnxnFactory port) {
+        return (Thread) EXPIRER.get(port);
+    }
+
+    /** Those that accept connections, and those that serve them. */
+    public static Stream<EventExecutor> eventLoops(NettyServerCnxnFactory port) {
+        ServerBootstrapConfig config = ((ServerBootstrap) Netty.BOOTSTRAP.get(port)).config();
+        return Stream.of(config.group(), config.childGroup())
+                .flatMap(group -> StreamSupport.stream(group.spliterator(), false));
+    }
+
+    /** A member without TLS does not load these classes. */
+    private static final class Netty {
+        static final VarHandle BOOTSTRAP = handle(NettyServerCnxnFactory.class, "bootstrap", ServerBootstrap.class);
+    }
+
+    /** The only field that the member writes. */
     public static void setServer(ServerCnxn connection, ZooKeeperServer server) {
         set(SERVER, connection, server);
     }
@@ -120,9 +154,9 @@ public final class ZooKeeperFields {
         }
     }
 
-    private static Class<?> ioWorkRequest() {
+    private static Class<?> nioClass(String name) {
         try {
-            return Class.forName(NIOServerCnxnFactory.class.getName() + "$IOWorkRequest");
+            return Class.forName(NIOServerCnxnFactory.class.getName() + "$" + name);
         } catch (ClassNotFoundException e) {
             throw changed(NIOServerCnxnFactory.class, e);
         }

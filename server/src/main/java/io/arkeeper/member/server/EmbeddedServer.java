@@ -44,6 +44,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -75,6 +76,7 @@ public final class EmbeddedServer {
     private final GrowthLimits growth;
     private final Main main = new Main();
     private final Activity activity = new Activity(InstantSource.system(), this::holdings);
+    private final AtomicReference<Optional<String>> endedThread = new AtomicReference<>(Optional.empty());
     private volatile GuardedPeer peer;
     private volatile boolean stopped;
     private boolean hasPurged; // only the thread of the purge uses it
@@ -263,6 +265,15 @@ public final class EmbeddedServer {
         return writeFailure;
     }
 
+    /** Present if a thread that the server needs has ended; the server then ends. */
+    public Optional<MemberFailure> threadFailure() {
+        return endedThread
+                .get()
+                .map(thread -> new MemberFailure(
+                        MemberExit.UNEXPECTED,
+                        "restarts, because %s has ended; see the lines above for the reason".formatted(thread)));
+    }
+
     /** Ends {@link #run()} cleanly: clients are disconnected, the log is flushed. */
     public void shutdown() {
         stopped = true;
@@ -285,7 +296,10 @@ public final class EmbeddedServer {
 
     /** What the server does now; empty before its database is loaded. */
     public Optional<ServerView> view() {
-        servingServer().ifPresent(server -> peer.parts().applyThread().check(server));
+        runningPeer().ifPresent(running -> {
+            running.parts().threads().check(running);
+            running.servingServer().ifPresent(running.parts().threads()::check);
+        });
         return runningPeer().map(ServerViews::of);
     }
 
@@ -387,6 +401,18 @@ public final class EmbeddedServer {
             if (peer.getState() != Thread.State.NEW && damage.isEmpty()) {
                 damage = Optional.of(found);
                 Thread.ofPlatform().daemon().name("end-after-damage").start(EmbeddedServer.this::shutdown);
+            }
+        }
+
+        /** The tree is intact, so the member stops cleanly, and can still save it if files are missing. */
+        @Override
+        public void threadEnded(String thread) {
+            if (!stopped
+                    && writeFailure.isEmpty()
+                    && endedThread
+                            .getAndUpdate(first -> first.or(() -> Optional.of(thread)))
+                            .isEmpty()) {
+                Thread.ofPlatform().daemon().name("end-after-thread").start(EmbeddedServer.this::shutdown);
             }
         }
 

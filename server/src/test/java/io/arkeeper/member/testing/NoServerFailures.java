@@ -15,5 +15,8 @@ public final class NoServerFailures implements ServerFailures {
     public void applyFailed(NotApplied failure) {}
 
     @Override
+    public void threadEnded(String thread) {}
+
+    @Override
     public void damageFound(DamagedDatabase damage) {}
 }

@@ -7,7 +7,7 @@ import io.arkeeper.member.server.election.QuorumWait;
 import io.arkeeper.member.server.election.Voters;
 import io.arkeeper.member.server.hold.HeldConnections;
 import io.arkeeper.member.server.hold.Term;
-import io.arkeeper.member.server.store.ApplyThread;
+import io.arkeeper.member.server.store.NeededThreads;
 import io.arkeeper.member.server.term.CurrentTerm;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 
@@ -20,7 +20,7 @@ public record PeerParts(
         QuorumWait quorumWait,
         CurrentTerm<Term> term,
         HeldConnections held,
-        ApplyThread applyThread) {
+        NeededThreads threads) {
 
     /** @param peer is only kept, so its constructor may call this */
     public static PeerParts of(QuorumPeer peer, PeerOptions options) {
@@ -38,6 +38,6 @@ public record PeerParts(
                 new QuorumWait(peer),
                 term,
                 new HeldConnections(rules, options.context().confinement(), term),
-                new ApplyThread(options.failures()::applyFailed));
+                new NeededThreads(options.failures()));
     }
 }

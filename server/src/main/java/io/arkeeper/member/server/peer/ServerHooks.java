@@ -131,7 +131,7 @@ public final class ServerHooks {
     }
 
     public ZooKeeperServerListener listener(ZooKeeperServerListener zooKeepers) {
-        return parts.applyThread().listener(zooKeepers);
+        return parts.threads().listener(zooKeepers);
     }
 
     /** Called when the server has told its threads to end. */

@@ -15,4 +15,11 @@ public interface ServerFailures {
 
     /** A transaction could not be applied, or the thread that applies them has died. */
     void applyFailed(NotApplied failure);
+
+    /**
+     * Another of the {@link NeededThreads} has ended. The caller may be any thread, and may hold the server's lock.
+     *
+     * @param thread the subject of a sentence, such as "its thread RequestThrottler"
+     */
+    void threadEnded(String thread);
 }

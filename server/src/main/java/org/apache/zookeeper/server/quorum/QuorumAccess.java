@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.jute.InputArchive;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ServerAccess;
@@ -39,7 +40,7 @@ public final class QuorumAccess {
     }
 
     public static long electionRound(QuorumPeer peer) {
-        return peer.getElectionAlg() instanceof FastLeaderElection election ? election.logicalclock.get() : 0;
+        return election(peer).map(election -> election.logicalclock.get()).orElse(0L);
     }
 
     /** The learners that have told the leader their epoch, or wait to do so. */
@@ -69,6 +70,32 @@ public final class QuorumAccess {
 
     public static boolean isStopped(CommitProcessor processor) {
         return processor.stopped;
+    }
+
+    /** The leader's thread for the quorum port. Empty for a learner. */
+    public static Optional<Thread> learnerAcceptor(ZooKeeperServer server) {
+        return Optional.ofNullable(server instanceof LeaderZooKeeperServer own ? own.getLeader() : null)
+                .map(leader -> leader.cnxAcceptor);
+    }
+
+    /** Empty without local sessions. */
+    public static Optional<Thread> localSessionTracker(ZooKeeperServer server) {
+        return Optional.ofNullable(
+                server.getSessionTracker() instanceof UpgradeableSessionTracker all ? all.localSessionTracker : null);
+    }
+
+    /** Empty before the peer has begun to elect. A reconfiguration replaces it. */
+    public static Optional<FastLeaderElection> election(QuorumPeer peer) {
+        return Optional.ofNullable(peer.getElectionAlg() instanceof FastLeaderElection election ? election : null);
+    }
+
+    /** Those that send votes, read votes, and listen on the election port. */
+    public static Stream<Thread> threads(FastLeaderElection election) {
+        return Stream.of(election.messenger.ws, election.messenger.wr, election.getCnxManager().listener);
+    }
+
+    public static boolean isStopped(FastLeaderElection election) {
+        return election.stop || election.getCnxManager().shutdown;
     }
 
     public static QuorumPacket ping(byte[] data) {

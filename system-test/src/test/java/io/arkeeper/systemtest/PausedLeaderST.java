@@ -85,6 +85,25 @@ final class PausedLeaderST {
 
     @Test
     @Tag("long")
+    void aLeaderThatWakesAnswersNoSyncWithWhatItsSuccessorHasOverwritten() throws Exception {
+        start("{syncTicks: 10}");
+        try (SessionSocket reader = new SessionSocket(ensemble.clientsOf(leader));
+                SessionSocket writer = new SessionSocket(ensemble.clientsOf(followers.getFirst()))) {
+            ensemble.pods().pause(leader);
+            ensemble.awaitLeaderByProbes(followers);
+            writer.create(1, "/meanwhile");
+            assertThat(writer.read()).isEqualTo("1 OK");
+
+            reader.sync(1);
+            reader.getData(2, "/meanwhile");
+            ensemble.pods().resume(leader);
+
+            assertThat(List.of(reader.read(), reader.read())).containsExactly("1 OK", "2 OK");
+        }
+    }
+
+    @Test
+    @Tag("long")
     void followersStayWithAPausedLeader_whileTheirDisksCouldNotHoldAnElection() throws Exception {
         start("{syncTicks: 10}");
         Optional<Long> before = epoch();

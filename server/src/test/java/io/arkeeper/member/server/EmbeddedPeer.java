@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.server.peer.PeerOptions;
 import io.arkeeper.member.testing.NoForeignEnsembles;
+import io.arkeeper.member.testing.SessionSocket;
 import io.arkeeper.member.testing.SnapshotThreads;
 import io.arkeeper.member.testing.TestPeers;
 import java.io.IOException;
@@ -50,6 +51,11 @@ public final class EmbeddedPeer extends QuorumPeerMain {
         return startAll(root, "standaloneEnabled=false\nreconfigEnabled=true\n");
     }
 
+    /** The same, whose term outlasts a test that stops a part of them. */
+    public static List<EmbeddedPeer> startAllWithLongTicks(Path root) throws Exception {
+        return startAll(root, "tickTime=15000\n");
+    }
+
     private static List<EmbeddedPeer> startAll(Path root, String furtherKeys) throws Exception {
         List<EmbeddedPeer> servers = IntStream.rangeClosed(1, SERVERS)
                 .mapToObj(id -> new EmbeddedPeer(root.resolve("" + id), id, furtherKeys))
@@ -65,6 +71,10 @@ public final class EmbeddedPeer extends QuorumPeerMain {
 
     public static EmbeddedPeer leader(List<EmbeddedPeer> servers) {
         return servers.stream().filter(EmbeddedPeer::leads).findFirst().orElseThrow();
+    }
+
+    public static List<EmbeddedPeer> followers(List<EmbeddedPeer> servers) {
+        return servers.stream().filter(server -> !server.leads()).toList();
     }
 
     /** The first one alone, whose election has not ended. */
@@ -143,13 +153,21 @@ public final class EmbeddedPeer extends QuorumPeerMain {
 
     ZooKeeper client() throws IOException, InterruptedException {
         CountDownLatch connected = new CountDownLatch(1);
-        ZooKeeper client = new ZooKeeper(address(id) + ":2181", 60_000, event -> {
+        ZooKeeper client = new ZooKeeper(clients(), 60_000, event -> {
             if (event.getState() == KeeperState.SyncConnected) {
                 connected.countDown();
             }
         });
         connected.await();
         return client;
+    }
+
+    public SessionSocket session() throws IOException {
+        return new SessionSocket(clients());
+    }
+
+    String clients() {
+        return address(id) + ":2181";
     }
 
     public void stop() throws InterruptedException {

@@ -124,6 +124,11 @@ public final class SessionSocket implements AutoCloseable {
         return new SessionSocket(connect(server, from), SESSION_TIMEOUT_MS, id(), session.getPasswd());
     }
 
+    /** The next request of {@link #send} gets this xid. */
+    public void continueWith(int xid) {
+        lastXid = xid - 1;
+    }
+
     /** Does not wait for the answer. */
     public void send(int type, Record... request) throws IOException {
         List<Record> parts = new ArrayList<>(List.of(new RequestHeader(++lastXid, type)));

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.LearnerHandler;
+import org.apache.zookeeper.server.quorum.LearnerSyncRequest;
 import org.apache.zookeeper.server.quorum.QuorumAccess;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.slf4j.Logger;
@@ -45,14 +46,23 @@ public final class MajorityWatch implements AutoCloseable {
     private final BooleanSupplier isBacklogFull;
     private final Consumer<String> stepDown;
     private final LeaderRules leaderRules;
+    private final LeaderSyncs syncs;
     private final Loop beating;
     private final Loop listening;
     private final FullHeap fullHeap = FullHeap.ofProcess();
     private final Map<LearnerHandler, LearnerLink> links = new ConcurrentHashMap<>();
     private long lookedNanos; // used by the listening thread only
 
-    /** @param stepDown is told why, again and again until this is closed */
-    public MajorityWatch(FailoverRules rules, Leader leader, BooleanSupplier isBacklogFull, Consumer<String> stepDown) {
+    /**
+     * @param stepDown is told why, again and again until this is closed
+     * @param answer answers a {@code sync} without waiting
+     */
+    public MajorityWatch(
+            FailoverRules rules,
+            Leader leader,
+            BooleanSupplier isBacklogFull,
+            Consumer<String> stepDown,
+            Consumer<LearnerSyncRequest> answer) {
         this.rules = rules;
         this.peer = rules.peer();
         this.leader = leader;
@@ -60,6 +70,7 @@ public final class MajorityWatch implements AutoCloseable {
         this.stepDown = stepDown;
         this.leaderRules =
                 new LeaderRules(peer.getMyId(), rules.timing(), rules.voters()::areQuorum, System.nanoTime());
+        this.syncs = new LeaderSyncs(leaderRules, rules.holdsConnections(), this::askVoters, answer);
         Duration period = rules.heartbeatPeriod();
         this.beating = new Loop("heartbeat", Collections.min(List.of(period, LONGEST_INTERVAL)), this::beat);
         this.listening = new Loop("majority-watch", period, this::listen);
@@ -77,9 +88,17 @@ public final class MajorityWatch implements AutoCloseable {
         if (!leaderRules.maySendHeartbeat(System.nanoTime(), peer.getTick())) {
             return;
         }
-        byte[] heartbeat =
-                heartbeat(rules.detectsSilence() ? leaderRules.promise(fullHeap.getAsBoolean()) : Optional.empty());
-        leader.getLearners().stream()
+        Optional<Duration> promise =
+                rules.detectsSilence() ? leaderRules.promise(fullHeap.getAsBoolean()) : Optional.empty();
+        sendToAll(heartbeat(promise), leader.getLearners());
+    }
+
+    private void askVoters() {
+        sendToAll(heartbeat(Optional.empty()), leader.getForwardingFollowers());
+    }
+
+    private void sendToAll(byte[] heartbeat, List<LearnerHandler> learners) {
+        learners.stream()
                 .filter(learner -> QuorumAccess.packetsFrom(learner) > 0) // counted from the end of its synchronization
                 .forEach(learner -> send(heartbeat, learner));
     }
@@ -105,6 +124,11 @@ public final class MajorityWatch implements AutoCloseable {
     public void repeated(LearnerHandler learner, long heartbeatNanos) {
         link(learner).repeated();
         leaderRules.onRepeated(System.nanoTime(), QuorumAccess.sid(learner), heartbeatNanos);
+        syncs.advance();
+    }
+
+    public LeaderSyncs syncs() {
+        return syncs;
     }
 
     private LearnerLink link(LearnerHandler learner) {
@@ -134,6 +158,7 @@ public final class MajorityWatch implements AutoCloseable {
         leaderRules
                 .look(now, passed, received, unread, new OwnLog(rules.writingLogFor(), isBacklogFull.getAsBoolean()))
                 .ifPresent(verdict -> stepDown(verdict, serving));
+        syncs.advance();
     }
 
     private void stepDown(StepDown verdict, List<LearnerHandler> serving) {

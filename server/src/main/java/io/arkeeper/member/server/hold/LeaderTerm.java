@@ -2,6 +2,7 @@ package io.arkeeper.member.server.hold;
 
 import io.arkeeper.member.common.Loop;
 import io.arkeeper.member.server.election.FailoverRules;
+import io.arkeeper.member.server.election.LeaderSyncs;
 import io.arkeeper.member.server.election.MajorityWatch;
 import io.arkeeper.member.server.term.Renewal;
 import io.arkeeper.member.server.term.SessionClaims;
@@ -20,6 +21,7 @@ import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.LeaderZooKeeperServer;
 import org.apache.zookeeper.server.quorum.LearnerHandler;
+import org.apache.zookeeper.server.quorum.LearnerSyncRequest;
 import org.apache.zookeeper.server.quorum.QuorumAccess;
 import org.apache.zookeeper.server.quorum.QuorumPacket;
 import org.apache.zookeeper.server.util.ZxidUtils;
@@ -47,12 +49,13 @@ public final class LeaderTerm implements Term {
             Leader leader,
             LeaderZooKeeperServer server,
             SessionMoves moves,
-            BooleanSupplier isBacklogFull) {
+            BooleanSupplier isBacklogFull,
+            Consumer<LearnerSyncRequest> answerSync) {
         this.rules = rules;
         this.held = held;
         this.moves = moves;
         this.server = server;
-        this.majority = new MajorityWatch(rules, leader, isBacklogFull, this::stepDown);
+        this.majority = new MajorityWatch(rules, leader, isBacklogFull, this::stepDown, answerSync);
         this.holds = rules.holdsConnections();
         this.renewing = new Loop("own-leases", rules.heartbeatPeriod(), this::noteTouches);
     }
@@ -107,6 +110,10 @@ public final class LeaderTerm implements Term {
                         connection.lease().touched(this, now - TimeUnit.MILLISECONDS.toNanos(ago));
                     }
                 }));
+    }
+
+    public LeaderSyncs syncs() {
+        return majority.syncs();
     }
 
     /** See {@link MajorityWatch#awaitMajority}. */

@@ -136,7 +136,8 @@ public final class LeaderRules {
         return log.writing().compareTo(bearable) >= 0;
     }
 
-    private boolean isMajority(Set<Long> others) {
+    /** Whether these members are a majority together with the leader. */
+    public boolean isMajority(Set<Long> others) {
         Set<Long> all = new HashSet<>(others);
         all.add(self);
         return areQuorum.test(all);

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Puts the member's parts into ZooKeeper's leader: {@link PeerAdmission} at the quorum port, {@code QuorumWait} while it waits
- * for followers, {@link LeaderTerm} while it serves, and {@link OrderedSync}.
+ * for followers, {@link LeaderTerm} while it serves, {@link ReturningFollower} and {@link OrderedSync}.
  */
 public final class GuardedLeader extends Leader {
 
@@ -45,7 +46,8 @@ public final class GuardedLeader extends Leader {
         super(peer, server);
         this.parts = peer.parts;
         this.server = server;
-        this.term = new LeaderTerm(parts.rules(), parts.held(), this, server, server.moves, server.backlog::isFull);
+        this.term = new LeaderTerm(
+                parts.rules(), parts.held(), this, server, server.moves, server.backlog::isFull, this::answerSync);
         this.heardBefore = parts.quorumWait().heard();
     }
 
@@ -118,12 +120,29 @@ public final class GuardedLeader extends Leader {
         if (sync instanceof OrderedSync own) {
             server.commitProcessor.processRequest(own.checked());
         }
+        term.syncs().onArrived(sync);
         super.processSync(sync);
     }
 
     /** Called when everything that was proposed before is committed. */
     @Override
     public void sendSync(LearnerSyncRequest sync) {
+        term.syncs().onOrdered();
+    }
+
+    @Override
+    public void commit(long zxid) {
+        term.syncs().beforeCommit();
+        super.commit(zxid);
+    }
+
+    @Override
+    public void commitAndActivate(long zxid, long designatedLeader) {
+        term.syncs().beforeCommit();
+        super.commitAndActivate(zxid, designatedLeader);
+    }
+
+    private void answerSync(LearnerSyncRequest sync) {
         if (sync instanceof OrderedSync own) {
             server.commitProcessor.commit(own.original());
         } else {
@@ -145,6 +164,22 @@ public final class GuardedLeader extends Leader {
             return super.getEpochToPropose(sid, lastAcceptedEpoch);
         } finally {
             parts.quorumWait().end();
+        }
+    }
+
+    /** Called last before a learner is synchronized, by its thread, and once by the leader. */
+    @Override
+    public void waitForEpochAck(long sid, StateSummary state) throws IOException, InterruptedException {
+        super.waitForEpochAck(sid, state);
+        if (Thread.currentThread() instanceof LearnerHandler learner) {
+            ReturningFollower.prepare(this, learner);
+        }
+    }
+
+    @Override
+    public synchronized void processAck(long sid, long zxid, SocketAddress from) {
+        if (!ReturningFollower.readsFormerConnection(this)) {
+            super.processAck(sid, zxid, from);
         }
     }
 

@@ -74,6 +74,11 @@ public final class LearnerTerm implements Term, AutoCloseable {
         watching.start();
     }
 
+    /** ZooKeeper reports each session as active whose creation it has replayed, however long ago its client has gone. */
+    public void forgetReplayedSessions() {
+        QuorumAccess.takeTouches(learner);
+    }
+
     /** The trial begins early in a silence, so that a healthy disk has answered before the limit. */
     private boolean mustLeaveAfter(int parts) {
         if (parts == 1) {

@@ -78,6 +78,7 @@ public final class LeaderConnection implements AutoCloseable {
             snapshot.beforeFullCopy();
         } else if (QuorumAccess.endsSync(packet)) {
             ((MemberDatabase) QuorumAccess.database(peer)).beginTerm(peer.getCurrentEpoch(), sentUpTo);
+            term.ifPresent(LearnerTerm::forgetReplayedSessions);
         }
     }
 

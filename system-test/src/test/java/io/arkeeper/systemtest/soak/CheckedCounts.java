@@ -8,7 +8,6 @@ package io.arkeeper.systemtest.soak;
  * @param compareAndSets the compare-and-sets with a known outcome
  * @param refused the number of these that were rejected
  * @param ephemerals ephemeral znodes that disappeared in time while faults happened
- * @param excused stale reads after a {@code sync} that are no violation
  */
 record CheckedCounts(
         long heard,
@@ -16,12 +15,11 @@ record CheckedCounts(
         long compareAndSets,
         long refused,
         long ephemerals,
-        long excused,
         WatchCheck.Counts watches,
         LockCheck.Counts locks) {
 
     static final CheckedCounts NOTHING =
-            new CheckedCounts(0, 0, 0, 0, 0, 0, WatchCheck.Counts.NOTHING, LockCheck.Counts.NOTHING);
+            new CheckedCounts(0, 0, 0, 0, 0, WatchCheck.Counts.NOTHING, LockCheck.Counts.NOTHING);
 
     CheckedCounts plus(CheckedCounts other) {
         return new CheckedCounts(
@@ -30,7 +28,6 @@ record CheckedCounts(
                 compareAndSets + other.compareAndSets,
                 refused + other.refused,
                 ephemerals + other.ephemerals,
-                excused + other.excused,
                 watches.plus(other.watches),
                 locks.plus(other.locks));
     }

@@ -47,7 +47,6 @@ public final class CheckedWorkload {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> clients = new ArrayList<>();
     private final EphemeralWatch watch;
-    private long excused;
     private WatchCheck.Counts watches = WatchCheck.Counts.NOTHING;
     private LockCheck.Counts locks = LockCheck.Counts.NOTHING;
 
@@ -129,18 +128,11 @@ public final class CheckedWorkload {
      * @param members the connect string of each member, by its name
      */
     public List<String> violations(Map<String, String> members) throws Exception {
-        return violations(members, List.of());
-    }
-
-    /** @param doubts the periods in which a leader may not have known that there was another one */
-    List<String> violations(Map<String, String> members, List<Period> doubts) throws Exception {
         List<String> violations = new ArrayList<>(surprises());
         for (Map.Entry<String, String> member : members.entrySet()) {
             violations.addAll(inOneConnection(() -> lastLook(member.getKey(), member.getValue())));
         }
-        RegisterCheck.Result registers = RegisterCheck.of(history.registers(), doubts);
-        excused = registers.excused();
-        violations.addAll(registers.violations());
+        violations.addAll(RegisterCheck.violations(history.registers()));
         violations.addAll(SequenceCheck.violations(history.sequences()));
         List<Change> committed = inOneConnection(() -> {
             try (ZooKeeper client = TestEnsemble.connect(String.join(",", members.values()))) {
@@ -172,7 +164,6 @@ public final class CheckedWorkload {
                 history.compareAndSets(),
                 history.refused(),
                 watch.gone(),
-                excused,
                 watches,
                 locks);
     }

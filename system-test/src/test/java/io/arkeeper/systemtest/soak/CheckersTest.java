@@ -82,27 +82,16 @@ final class CheckersTest {
     }
 
     @Test
-    void onlyAReadAfterSyncMayBeStaleAndOnlyWhileALeaderMayNotKnow() {
-        List<RegisterOperation> history = List.of(write(1, "a", 0, 1), syncedRead(0, "", 4, 6));
-        String stale = "/r: a SYNCED_READ saw version 0 although version 1 was there before it began";
-
-        assertThat(RegisterCheck.violations(history)).containsExactly(stale);
-        assertThat(RegisterCheck.violations(history, List.of(new Period(5, 9)))).isEmpty();
-        assertThat(RegisterCheck.violations(history, List.of(new Period(2, 3), new Period(7, 9))))
-                .containsExactly(stale);
-        assertThat(RegisterCheck.violations(List.of(write(1, "a", 0, 1), read(0, "", 4, 6)), List.of(new Period(5, 9))))
-                .hasSize(1);
+    void aStaleReadAfterSyncIsFound() {
+        assertThat(RegisterCheck.violations(List.of(write(1, "a", 0, 1), syncedRead(0, "", 4, 6))))
+                .containsExactly("/r: a SYNCED_READ saw version 0 although version 1 was there before it began");
     }
 
     @Test
-    void evenAStaleReadFindsWhatWasWritten() {
-        List<Period> always = List.of(new Period(0, 9));
-
-        assertThat(RegisterCheck.violations(List.of(write(1, "a", 0, 1), syncedRead(1, "x", 2, 3)), always))
+    void whatAReadAfterSyncHasFoundWasWritten_andTheNextReadFindsItToo() {
+        assertThat(RegisterCheck.violations(List.of(write(1, "a", 0, 1), syncedRead(1, "x", 2, 3))))
                 .contains("/r: 'x' was read and never written", "/r: version 1 is both 'a' and 'x'");
-        assertThat(RegisterCheck.violations(
-                        List.of(lost("a", 0, 9), syncedRead(1, "a", 2, 3), read(0, "", 4, 5)), always))
-                .as("what one has read, the next reads as well")
+        assertThat(RegisterCheck.violations(List.of(lost("a", 0, 9), syncedRead(1, "a", 2, 3), read(0, "", 4, 5))))
                 .hasSize(1);
     }
 
@@ -219,15 +208,6 @@ final class CheckersTest {
     void whatARefusalTellsIsNotForgotten() {
         assertThat(RegisterCheck.violations(List.of(lost("a", 0, 9), refused(0, "b", 1, 2), read(0, "", 3, 4))))
                 .contains("/r: a READ saw version 0 although version 1 was there before it began");
-    }
-
-    @Test
-    void permittedStaleReadsAreCounted() {
-        List<RegisterOperation> history =
-                List.of(write(1, "a", 0, 1), syncedRead(0, "", 4, 6), syncedRead(1, "a", 4, 6));
-
-        assertThat(RegisterCheck.of(history, List.of(new Period(5, 9))))
-                .isEqualTo(new RegisterCheck.Result(List.of(), 1));
     }
 
     private static List<RegisterOperation> plus(List<RegisterOperation> history, RegisterOperation... more) {

@@ -127,11 +127,6 @@ enum Fault {
 
     /** Whether members and clients notice it only by a timeout. */
     boolean isSilent() {
-        return castsDoubtOnTheLeader() || need == Need.COMPILER;
-    }
-
-    /** Whether a leader may continue without knowing that there is another one. */
-    boolean castsDoubtOnTheLeader() {
-        return need.isOfTheNetwork() || this == PAUSE_LEADER || this == PAUSE_FOLLOWER;
+        return need.isOfTheNetwork() || this == PAUSE_LEADER || this == PAUSE_FOLLOWER || need == Need.COMPILER;
     }
 }

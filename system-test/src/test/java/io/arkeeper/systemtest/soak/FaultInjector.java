@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,14 +39,12 @@ final class FaultInjector {
     private final SoakVolumes volumes;
     private final FileFaults files;
     private final List<Fault> happened = new ArrayList<>();
-    private final List<Period> doubts = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
     private final List<Thread> heavyWriters = new ArrayList<>();
     private final Set<String> paused = new HashSet<>();
     private final Set<Integer> sizes = new TreeSet<>();
     private Duration tick = SHORT_TICK;
     private int pairs;
-    private OptionalLong inDoubtSince = OptionalLong.empty();
     private Optional<Setting> setting = Optional.empty();
     private Optional<CarelessFault> careless = Optional.empty();
     private volatile boolean refusesGrowth; // also read by clients
@@ -90,11 +87,6 @@ final class FaultInjector {
     /** How often two faults happened at once. */
     int pairs() {
         return pairs;
-    }
-
-    /** The periods in which a leader may not have known that there was another one. */
-    List<Period> doubts() {
-        return List.copyOf(doubts);
     }
 
     private Duration syncLimit() {
@@ -168,19 +160,12 @@ final class FaultInjector {
             ensemble.awaitVoters(servers);
         }
         files.awaitHealed(ensemble);
-        if (inDoubtSince.isPresent()) {
-            doubts.add(new Period(inDoubtSince.getAsLong(), System.nanoTime()));
-            inDoubtSince = OptionalLong.empty();
-        }
     }
 
     /** Returns whether there was a member for the fault. */
     private boolean inject(Fault fault, Step step, Random pick, long moment) throws IOException, InterruptedException {
         Optional<String> leader = fault.isOfTheLeader() ? Optional.of(leader()) : ensemble.leaderAmong(awake());
         waitUntil(moment);
-        if (fault.castsDoubtOnTheLeader() && inDoubtSince.isEmpty()) {
-            inDoubtSince = OptionalLong.of(System.nanoTime());
-        }
         List<String> awake = awake();
         List<String> others = awake.stream()
                 .filter(pod -> awake.size() == 1 || !leader.filter(pod::equals).isPresent())

@@ -28,56 +28,32 @@ import java.util.stream.Collectors;
  */
 final class RegisterCheck {
 
-    /**
-     * @param violations one sentence each
-     * @param excused stale reads that are no violation, because a leader may not have known that there was another one
-     */
-    record Result(List<String> violations, long excused) {}
-
     private final String register;
     private final List<RegisterOperation> operations;
-    private final List<Period> doubts;
     private final List<String> violations = new ArrayList<>();
     private final Map<Integer, String> valueOf = new HashMap<>(Map.of(0, ""));
     private final Map<String, Integer> versionOf = new HashMap<>(Map.of("", 0));
     private final Map<String, RegisterOperation> writerOf = new HashMap<>();
-    private long excused;
 
-    private RegisterCheck(String register, List<RegisterOperation> operations, List<Period> doubts) {
+    private RegisterCheck(String register, List<RegisterOperation> operations) {
         this.register = register;
         this.operations = operations;
-        this.doubts = doubts;
     }
 
+    /** Checks all registers, and returns a sentence for each violation. */
     static List<String> violations(List<RegisterOperation> history) {
-        return violations(history, List.of());
-    }
-
-    static List<String> violations(List<RegisterOperation> history, List<Period> doubts) {
-        return of(history, doubts).violations();
-    }
-
-    /**
-     * Checks all registers.
-     *
-     * @param doubts the periods in which a leader may not have known that there was another one. Then a read after a
-     *     {@code sync} may be stale, but not wrong. A read after the client's own write may never be stale.
-     */
-    static Result of(List<RegisterOperation> history, List<Period> doubts) {
         Map<String, List<RegisterOperation>> byRegister = history.stream()
                 .collect(Collectors.groupingBy(RegisterOperation::register, TreeMap::new, Collectors.toList()));
         List<String> violations = new ArrayList<>();
-        long excused = 0;
         for (Map.Entry<String, List<RegisterOperation>> register : byRegister.entrySet()) {
-            RegisterCheck check = new RegisterCheck(register.getKey(), register.getValue(), doubts);
+            RegisterCheck check = new RegisterCheck(register.getKey(), register.getValue());
             check.values();
             check.number();
             check.order();
             check.refusals();
             violations.addAll(check.violations);
-            excused += check.excused;
         }
-        return new Result(violations, excused);
+        return violations;
     }
 
     private void violated(String sentence) {
@@ -150,12 +126,7 @@ final class RegisterCheck {
                 returned++;
             }
             int least = operation.kind().writes() ? newest + 1 : newest;
-            if (operation.version() >= least || operation.kind() == Kind.LOOK) {
-                continue;
-            }
-            if (mayBeStale(operation)) {
-                excused++;
-            } else {
+            if (operation.version() < least && operation.kind() != Kind.LOOK) {
                 violated("a %s saw version %d although version %d was there before it began"
                         .formatted(operation.kind(), operation.version(), newest));
             }
@@ -167,7 +138,7 @@ final class RegisterCheck {
         TreeMap<Long, Integer> oldestFrom = new TreeMap<>(); // of all operations that begin then or later
         int oldest = Integer.MAX_VALUE;
         for (RegisterOperation operation : byInvocation(done()).reversed()) {
-            if (operation.kind() != Kind.LOOK && !mayBeStale(operation)) {
+            if (operation.kind() != Kind.LOOK) {
                 int found = operation.kind().writes() ? operation.version() - 1 : operation.version();
                 oldest = Math.min(oldest, found);
                 oldestFrom.put(operation.invoked(), oldest);
@@ -210,9 +181,5 @@ final class RegisterCheck {
         return operations.stream()
                 .sorted(Comparator.comparingLong(RegisterOperation::invoked))
                 .toList();
-    }
-
-    private boolean mayBeStale(RegisterOperation operation) {
-        return operation.kind() == Kind.SYNCED_READ && doubts.stream().anyMatch(doubt -> doubt.overlaps(operation));
     }
 }

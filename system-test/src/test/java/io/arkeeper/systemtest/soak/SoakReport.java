@@ -61,7 +61,6 @@ record SoakReport(
                 pairs of faults at once: %d
                 compare-and-sets: %d, %d of them refused
                 ephemeral znodes seen to go during the faults: %d
-                reads after `sync` that were stale and may be: %d
                 writes under a lock: %d
                 longest time without an acknowledged write: seed %d
                 faults:
@@ -83,7 +82,6 @@ record SoakReport(
                         checked.compareAndSets(),
                         checked.refused(),
                         checked.ephemerals(),
-                        checked.excused(),
                         checked.locks().writes(),
                         tally.seedOfLongestPause(),
                         lines(Stream.of(Fault.values())

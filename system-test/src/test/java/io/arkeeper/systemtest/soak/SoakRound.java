@@ -77,7 +77,7 @@ final class SoakRound {
         violations.addAll(files.violations(ensemble));
         Map<String, String> members =
                 ensemble.running().stream().collect(Collectors.toMap(pod -> pod, ensemble::clientsOf));
-        violations.addAll(workload.violations(members, injector.doubts()));
+        violations.addAll(workload.violations(members));
         for (String pod : members.keySet()) {
             violations.addAll(VolumeCheck.violations(pod, ensemble.files(pod), files));
             if (ensemble.hasRunOutOfMemory(pod)) {

@@ -26,8 +26,7 @@ import org.apache.zookeeper.data.Stat;
  *
  * <p>Half of the writes of registers are a compare-and-set with the version that the client's server has. Half of the
  * reads follow a {@code sync}, which is ZooKeeper's way to read the newest data; the others follow a write by the same
- * client. Only the latter are never stale: a leader that hung answers a {@code sync} before it notices that there is
- * another leader, because a {@code sync} needs no quorum.
+ * client. Neither may be stale.
  */
 final class WorkloadClient implements Runnable {
 

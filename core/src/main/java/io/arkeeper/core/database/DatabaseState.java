@@ -154,12 +154,17 @@ public record DatabaseState(
         return obstacle.or(() -> findings.stream().filter(Finding::isDamage).findFirst());
     }
 
+    /** Whether the snapshot holds parts of transactions after this one. */
+    public boolean hasPartsAfter(long zxid) {
+        return snapshot.filter(used -> used.coveredTo().orElse(0) > zxid).isPresent();
+    }
+
     /**
      * This state from an older snapshot, if the newest holds parts of transactions behind the good ones, and the older one
      * leads to the same transaction.
      */
     public DatabaseState withoutLaterParts() {
-        if (snapshot.filter(used -> used.coveredTo().orElse(0) > restorable()).isEmpty()) {
+        if (!hasPartsAfter(restorable())) {
             return this;
         }
         DatabaseState older = of(content.withSnapshots(snapshots().stream()

@@ -93,6 +93,23 @@ public final class WritableDatabase {
         }
     }
 
+    /**
+     * Deletes the sound snapshots that are newer than the one of this state, which must have been loaded. They hold parts of transactions
+     * that the log lacks, and a start could not see that once the log has later ones.
+     */
+    public void deleteSnapshotsPassedOver(DatabaseState loaded) throws IOException {
+        for (Path snapshot : files.snapshotsAfter(loaded.history().after())) {
+            if (isKnownSound(snapshot)) {
+                LOG.warn(
+                        "deletes {}, which holds parts of transactions after {}, where the log ends; older files give the tree up to there",
+                        snapshot,
+                        Zxid.text(loaded.restorable()));
+                Files.delete(snapshot);
+            }
+        }
+        Directories.force(files.snapshots());
+    }
+
     /** Completes a sync that was interrupted. ZooKeeper itself fills in a file that is missing. */
     private void raiseEpochs(DatabaseState state, long accepted) throws IOException {
         if (state.epochs().accepted().isPresent()) {
@@ -347,12 +364,16 @@ public final class WritableDatabase {
         return isTruncated;
     }
 
-    /** Removes all later transactions from the logs, which must be closed. It waits for a snapshot that is being written. */
-    public void truncate(long zxid) throws IOException {
+    /**
+     * Removes all later transactions from the logs, which must be closed. It waits for a snapshot that is being written.
+     *
+     * @param isSaved whether the tree was just saved at this zxid, so that the log may continue without another snapshot
+     */
+    public void truncate(long zxid, boolean isSaved) throws IOException {
         synchronized (snapshotLock) {
             restoreFolders();
             replaceIndex(known -> known.withLogsBetween(0, zxid));
-            isTruncated = true;
+            isTruncated = !isSaved;
             missing.forgetLogs(Long.MAX_VALUE);
             for (Named log : files.logsFrom(zxid).reversed()) { // the newest first, so that a power cut leaves no gap
                 if (log.zxid() > zxid) {

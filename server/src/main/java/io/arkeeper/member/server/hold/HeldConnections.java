@@ -3,6 +3,7 @@ package io.arkeeper.member.server.hold;
 import io.arkeeper.member.internals.LabelledCounter;
 import io.arkeeper.member.server.applications.Confinement;
 import io.arkeeper.member.server.election.FailoverRules;
+import io.arkeeper.member.server.requests.MoveRequests;
 import io.arkeeper.member.server.term.ConnectionFacts;
 import io.arkeeper.member.server.term.CurrentTerm;
 import io.arkeeper.member.server.term.HoldLimit;
@@ -21,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.metrics.CounterSet;
+import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ServerAccess;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
@@ -147,15 +148,14 @@ public final class HeldConnections {
     }
 
     /** Called after each transaction, whether it came from the leader or from the log. */
-    public void onApplied(TxnHeader transaction) {
-        connectionsOf(transaction.getClientId()).forEach(connection -> {
-            connection.onApplied(transaction.getCxid());
-            if (transaction.getType() == OpCode.multi) {
-                SessionMoves.destination(transaction.getCxid())
-                        .ifPresent(member ->
-                                connection.onSessionMoved(member != rules.peer().getMyId()));
-            }
-        });
+    public void onApplied(Request logged) {
+        TxnHeader transaction = logged.getHdr();
+        connectionsOf(transaction.getClientId())
+                .forEach(connection -> MoveRequests.destination(logged)
+                        .ifPresentOrElse(
+                                member -> connection.onSessionMoved(
+                                        member != rules.peer().getMyId()),
+                                () -> connection.onApplied(transaction.getCxid())));
     }
 
     private void holdAll(List<HoldableConnection> connections, Serving<Term> ended) {

@@ -137,7 +137,7 @@ public final class MemberDatabase extends ZKDatabase {
     public void addCommittedProposal(Request request) {
         if (request.getHdr() != null) {
             keep(request);
-            parts.held().onApplied(request.getHdr());
+            parts.held().onApplied(request);
         }
         if (request instanceof AppliedRequest own) {
             own.applied();
@@ -223,32 +223,35 @@ public final class MemberDatabase extends ZKDatabase {
     }
 
     /**
-     * Ends the sync if a snapshot begins or ends after the cut. ZooKeeper would load that snapshot again, with the proposals that
-     * the leader has dropped. It also ends if the files would not give the tree back, which ZooKeeper clears first.
+     * Ends the sync, and asks for a full copy, unless the files give the tree at the cut. ZooKeeper clears the tree first, and would load a
+     * snapshot again that holds proposals which the leader has dropped.
+     *
+     * <p>The log then stays as it is until the copy is durable, because the member may be elected before, and must have all that its
+     * snapshot has parts of.
      */
     @Override
     public boolean truncateLog(long zxid) throws IOException {
-        boolean isBehindSnapshots = files().snapshotsAfter(zxid).isEmpty();
-        boolean reloads = isBehindSnapshots && filesReach(zxid);
-        if (reloads) {
+        if (filesGiveTreeAt(zxid)) {
             boolean isCut = super.truncateLog(zxid); // it loads the database again
-            if (!isCut || (!needsCopy() && getDataTreeLastProcessedZxid() <= zxid)) {
+            if (!isCut
+                    || (!needsCopy()
+                            && getDataTreeLastProcessedZxid() <= zxid)) { // a snapshot may have ended meanwhile
                 return isCut;
             }
-        } else if (!snapLog.truncateLog(zxid)) { // or a start would replay them
-            return false;
         }
         needsCopyBelow = getDataTreeLastProcessedZxid() + 1;
-        String why = isBehindSnapshots && !reloads
-                ? "its files cannot give the tree at %s, where the leader has cut the log"
-                : "a snapshot holds proposals after %s, which the leader has dropped";
-        throw new IOException(why.formatted(Zxid.text(zxid)) + "; asks for a full copy");
+        throw new IOException(
+                "the leader has dropped the proposals after %s, but a snapshot holds some or a file is missing; asks for a full copy"
+                        .formatted(Zxid.text(zxid)));
     }
 
-    private boolean filesReach(long zxid) {
+    private boolean filesGiveTreeAt(long zxid) {
         try {
+            if (!files().snapshotsAfter(zxid).isEmpty()) {
+                return false;
+            }
             DatabaseState state = files().readForStart();
-            return state.starts() && state.restorable() >= zxid;
+            return state.starts() && state.restorable() >= zxid && !state.hasPartsAfter(zxid);
         } catch (IOException e) {
             LOG.warn("its files cannot be read ({})", e.toString());
             return false;
@@ -269,10 +272,8 @@ public final class MemberDatabase extends ZKDatabase {
     }
 
     /**
-     * Whether the tree holds parts of transactions that its log lacks, so that only a leader's full copy can correct it.
-     *
-     * <p>The need ends once the member applies a later transaction, which it does if it is elected first. By then its log has
-     * transactions of its own term, and a full copy would not remove those from the log if another leader dropped them.
+     * Whether only a leader's full copy can bring the tree to that leader's history. The need ends once the member applies a later
+     * transaction, which it does if it is elected first.
      */
     public boolean needsCopy() {
         return getDataTreeLastProcessedZxid() < needsCopyBelow;

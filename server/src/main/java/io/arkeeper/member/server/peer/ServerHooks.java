@@ -9,6 +9,7 @@ import io.arkeeper.member.server.limits.OverloadLog;
 import io.arkeeper.member.server.login.ClientLogin;
 import io.arkeeper.member.server.requests.ConfinedRequests;
 import io.arkeeper.member.server.requests.FloodControl;
+import io.arkeeper.member.server.requests.MoveRequests;
 import io.arkeeper.member.server.requests.PooledReads;
 import io.arkeeper.member.server.requests.ReadableRequests;
 import io.arkeeper.member.server.stats.RequestStats;
@@ -96,10 +97,10 @@ public final class ServerHooks {
     /**
      * Each request of this member's clients passes here, and so a new check of a request is called here.
      *
-     * @return the request, or one that changes nothing and is answered with an error in its turn
+     * @return the request, or one that changes nothing and is answered in its turn
      */
     public Request checked(Request request) {
-        Request checked = confined.orError(readable.orError(request));
+        Request checked = MoveRequests.ofClient(confined.orError(readable.orError(request)));
         if (!checked.equals(request)) {
             flood.ends(request);
         }

@@ -60,10 +60,11 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
     @Override
     public long restore(DataTree tree, Map<Long, Integer> sessions, PlayBackListener listener) throws IOException {
         long started = Time.currentElapsedTime();
-        DatabaseState state = files.awaitVerdict();
-        if (!state.starts()) {
-            throw new DamagedDatabase(state);
+        DatabaseState verdict = files.awaitVerdict();
+        if (!verdict.starts()) {
+            throw new DamagedDatabase(verdict);
         }
+        DatabaseState state = withoutLaterParts(verdict);
         state.findings().stream()
                 .filter(Finding::isDamage)
                 .forEach(damage -> LOG.warn(
@@ -74,6 +75,9 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
         new TreeReplay(tree, sessions).loadSnapshot(files, state);
         ServerMetrics.getMetrics().STARTUP_SNAP_LOAD_TIME.add(Time.currentElapsedTime() - started);
         replay(state.history(), tree, sessions, listener);
+        if (!state.equals(verdict)) {
+            database.deleteSnapshotsPassedOver(state);
+        }
         database.open(state);
         loaded = state.snapshot();
         lastLogged = state.lastLogged();
@@ -83,6 +87,18 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
         }
         Files.deleteIfExists(files.logs().resolveSibling("initialize")); // as ZooKeeper does
         return tree.lastProcessedZxid;
+    }
+
+    /** The member may be elected with the last transaction of its log, so its tree must have no part of a later one. */
+    private DatabaseState withoutLaterParts(DatabaseState verdict) throws IOException {
+        if (!verdict.hasPartsAfter(verdict.restorable())) {
+            return verdict;
+        }
+        DatabaseState older = files.read().withoutLaterParts();
+        boolean isWhole = older.starts()
+                && older.restorable() == verdict.restorable()
+                && !older.hasPartsAfter(older.restorable());
+        return isWhole ? older : verdict;
     }
 
     /** The snapshot from which the database was last loaded. */
@@ -159,16 +175,21 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
     @Override
     public synchronized boolean truncateLog(long zxid) {
         try {
-            reopenLog();
-            unsynced = Optional.empty();
-            database.truncate(zxid);
-            lastLogged = Math.min(lastLogged, zxid);
-            lastSynced = Math.min(lastSynced, zxid);
+            cutAfter(zxid, false);
             return true;
         } catch (IOException e) {
             LOG.error("the log in {} cannot be cut after {}", files.logs(), Zxid.text(zxid), e);
             return false;
         }
+    }
+
+    /** See {@link WritableDatabase#truncate}. */
+    private synchronized void cutAfter(long zxid, boolean isSaved) throws IOException {
+        reopenLog();
+        unsynced = Optional.empty();
+        database.truncate(zxid, isSaved);
+        lastLogged = Math.min(lastLogged, zxid);
+        lastSynced = Math.min(lastSynced, zxid);
     }
 
     /** @param isCopy whether the tree is a leader's full copy; only for that ZooKeeper asks for a sync */
@@ -179,6 +200,9 @@ public class CheckedTxnSnapLog extends CustomFileTxnSnapLog {
         File snapshot =
                 database.writeSnapshot(tree, sessions, isCopy, lastLogged).toFile();
         forceNewestLog(); // the snapshot has parts of the transactions since
+        if (isCopy && lastLogged > tree.lastProcessedZxid) {
+            cutAfter(tree.lastProcessedZxid, true); // the leader has dropped these, or sends them again
+        }
         return snapshot;
     }
 

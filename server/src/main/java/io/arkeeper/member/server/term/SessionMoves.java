@@ -55,7 +55,7 @@ public final class SessionMoves {
         this.leader = leader;
     }
 
-    /** The member to which a {@code multi} with this cxid moves its session; empty for a client's. */
+    /** The member to which an empty {@code multi} with this cxid moves its session; empty if no move has this cxid. */
     public static OptionalLong destination(int cxid) {
         return cxid < FIRST_CXID + MEMBERS ? OptionalLong.of((long) cxid - FIRST_CXID) : OptionalLong.empty();
     }

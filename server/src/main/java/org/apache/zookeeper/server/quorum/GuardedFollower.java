@@ -4,6 +4,7 @@ import io.arkeeper.member.server.hold.LearnerTerm;
 import io.arkeeper.member.server.peer.LeaderConnection;
 import io.arkeeper.member.server.peer.ServerHooks;
 import io.arkeeper.member.server.requests.ForwardQueue;
+import io.arkeeper.member.server.requests.MoveRequests;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -147,6 +148,11 @@ final class GuardedFollower extends RetryingFollower {
             forwarder.start();
             syncProcessor = new SyncRequestProcessor(this, leader);
             syncProcessor.start();
+        }
+
+        @Override
+        public void logRequest(Request request) {
+            super.logRequest(MoveRequests.ofLeader(request));
         }
 
         @Override

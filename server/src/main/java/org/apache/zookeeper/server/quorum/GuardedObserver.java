@@ -3,6 +3,7 @@ package org.apache.zookeeper.server.quorum;
 import io.arkeeper.member.server.hold.LearnerTerm;
 import io.arkeeper.member.server.peer.LeaderConnection;
 import io.arkeeper.member.server.peer.ServerHooks;
+import io.arkeeper.member.server.requests.MoveRequests;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -89,6 +90,11 @@ final class GuardedObserver extends Observer {
         protected void setupRequestProcessors() {
             super.setupRequestProcessors();
             commitProcessor.nextProcessor = hooks.guarded(commitProcessor.nextProcessor); // it has no request yet
+        }
+
+        @Override
+        public void commitRequest(Request request) {
+            super.commitRequest(MoveRequests.ofLeader(request));
         }
 
         @Override

@@ -217,8 +217,8 @@ final class MemberDatabaseTest {
         assertThat(database.needsCopy()).isTrue();
 
         MemberDatabase restarted = new MemberDatabase(files, parts);
-        restarted.loadDataBase();
-        assertThat(restarted.needsCopy()).isTrue();
+        assertThat(restarted.loadDataBase()).as("its log is whole").isEqualTo(3);
+        assertThat(restarted.needsCopy()).isFalse();
 
         TxnHeader asLeader = new TxnHeader(1, 1, 0x100000001L, 0, OpCode.error);
         files.append(new Request(asLeader, new ErrorTxn(-1), null));

@@ -99,11 +99,13 @@ final class Connection {
         if (txn.session() != client.session) {
             return;
         }
-        unanswered.onApplied(txn.cxid());
-        boolean isAwaited = !inServer.isEmpty() && inServer.getFirst() == txn.cxid();
         if (txn.type() == Txn.Type.MOVE) {
             hasMovedAway = SessionMoves.destination(txn.cxid()).orElseThrow() != member.id;
-        } else if (txn.type() == Txn.Type.WRITE && isAwaited) {
+            return;
+        }
+        unanswered.onApplied(txn.cxid());
+        boolean isAwaited = !inServer.isEmpty() && inServer.getFirst() == txn.cxid();
+        if (txn.type() == Txn.Type.WRITE && isAwaited) {
             unanswered.onAnswered(inServer.removeFirst());
             reply(client::onWritten);
             answerPings();

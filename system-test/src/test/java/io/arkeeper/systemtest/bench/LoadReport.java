@@ -61,6 +61,7 @@ record LoadReport(String zooKeeper, double ownShare, List<Row> fastDisk, List<Ro
                 | registry | after an event, `getChildren` of 200 names of 70 bytes, as kazoo and the Java client send it; one session adds and removes a child |
                 | listing | the same with `getChildren2`, as Curator sends it |
                 | churn | connect, create an ephemeral node, close the session; with `limits.sessionsPerSecond=0` |
+                | sync | a `sync`; alone, one is under way at a time, at each server in turn |
 
                 | fast disk | plain ZooKeeper | Arkeeper | ratio |
                 |---|---|---|---|

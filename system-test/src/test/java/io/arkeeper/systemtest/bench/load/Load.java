@@ -17,7 +17,9 @@ public interface Load {
                 new Inserts(60),
                 Registry.withGetChildren(300),
                 Registry.withGetChildren2(300),
-                new Churn(30));
+                new Churn(30),
+                Syncs.alone(),
+                Syncs.of(600));
     }
 
     /** With the number of its sessions. */

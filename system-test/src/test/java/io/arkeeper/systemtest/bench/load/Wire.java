@@ -45,7 +45,7 @@ final class Wire {
         out.putInt(-1).put((byte) 1).putInt(-1);
     }
 
-    private static ByteBuffer text(ByteBuffer out, String text) {
+    static ByteBuffer text(ByteBuffer out, String text) {
         byte[] bytes = text.getBytes(UTF_8);
         return out.putInt(bytes.length).put(bytes);
     }

@@ -41,7 +41,6 @@ final class SoakReportTest {
                         pairs of faults at once: 1
                         compare-and-sets: 400, 80 of them refused
                         ephemeral znodes seen to go during the faults: 6
-                        reads after `sync` that were stale and may be: 4
                         writes under a lock: 160
                         longest time without an acknowledged write: seed 8
                         faults:
@@ -68,7 +67,7 @@ final class SoakReportTest {
 
     private static SoakRound.Result result(List<Fault> faults, int pairs, long pauseMillis, List<String> violations) {
         CheckedCounts checked = new CheckedCounts(
-                1_000, 10, 200, 40, 3, 2, new WatchCheck.Counts(900, 7, 250), new LockCheck.Counts(30, 5, 80));
+                1_000, 10, 200, 40, 3, new WatchCheck.Counts(900, 7, 250), new LockCheck.Counts(30, 5, 80));
         return new SoakRound.Result(faults, Set.of(3, 5), pairs, checked, Duration.ofMillis(pauseMillis), violations);
     }
 }

@@ -1,7 +1,9 @@
 package io.arkeeper.systemtest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.testing.ManualPage;
@@ -9,7 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.BadArgumentsException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
@@ -17,12 +24,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/repair.md that reset a sequence counter, against a local ensemble. */
+/** The commands of docs/repair.md that reset a sequence counter, and a lock at its end, against a local ensemble. */
 final class SequenceCountersPageST {
 
     private static final List<String> BLOCKS =
             ManualPage.of("repair.md").section("## Reset a sequence counter").blocks("sh");
     private static final String PARENT = "/app/locks";
+    private static final byte[] LOGIN = "app:correct horse 1".getBytes(UTF_8);
     private static final byte[] DATA = {0, -1, '\n'};
 
     @TempDir
@@ -66,6 +74,39 @@ final class SequenceCountersPageST {
         }
     }
 
+    @Test
+    @Tag("long")
+    void atTheEnd_curatorsMutexHasOneHolder_andGoesOnWithoutContention() throws Exception {
+        try (LocalShell shell = new LocalShell(root);
+                ZooKeeper app = start(shell);
+                CuratorFramework client = CuratorFrameworkFactory.builder()
+                        .connectString(shell.instance().connectString())
+                        .authorization("digest", LOGIN)
+                        .retryPolicy(new RetryNTimes(3, 100))
+                        .build()) {
+            client.start();
+            app.create(PARENT, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            nearItsEnd(shell, app, PARENT);
+            while (!lock(app, PARENT).endsWith("-2147483647")) {
+                app.delete(PARENT + "/" + app.getChildren(PARENT, false).getFirst(), -1);
+            }
+            app.delete(PARENT + "/lock-2147483647", -1);
+
+            for (int round = 0; round < 20; round++) {
+                InterProcessMutex holder = new InterProcessMutex(client, PARENT);
+                assertThat(holder.acquire(LocalShell.TIMEOUT.toSeconds(), SECONDS))
+                        .isTrue();
+                assertThatThrownBy(() -> new InterProcessMutex(client, PARENT).acquire(0, SECONDS))
+                        .isInstanceOf(BadArgumentsException.class);
+                holder.release();
+            }
+
+            await().atMost(LocalShell.TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(shell.run("arkeeper doctor || true")).contains("[critical sequence-counter]"));
+        }
+    }
+
     private static String local(String commands) {
         return commands.replace(" -n zk", "");
     }
@@ -74,7 +115,7 @@ final class SequenceCountersPageST {
         Files.writeString(root.resolve("users"), "app=correct horse 1");
         shell.up("--set servers=1,applications.app.path=/app --users users");
         ZooKeeper app = shell.connect();
-        app.addAuthInfo("digest", "app:correct horse 1".getBytes(UTF_8));
+        app.addAuthInfo("digest", LOGIN);
         awaitPath(app);
         return app;
     }

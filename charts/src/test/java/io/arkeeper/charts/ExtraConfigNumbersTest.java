@@ -73,7 +73,7 @@ class ExtraConfigNumbersTest {
                 nio.numSelectorThreads=-2147483649 pathStats.slotDuration=0 pathStats.enabled=false
                 request_throttle_stall_time=-1 request_throttle_max_requests=0 connectToLearnerMasterLimit=-1
                 """,
-                "minSessionTimeout=0 maxSessionTimeout=1",
+                "minSessionTimeout=0 maxSessionTimeout=1 nio.sessionlessCnxnTimeout=-1",
                 "minSessionTimeout=060000 maxSessionTimeout=+2147483647 connectToLearnerMasterLimit=3000000"
             })
     void numbersWithWhichItRuns_areAccepted(String settings) throws Exception {

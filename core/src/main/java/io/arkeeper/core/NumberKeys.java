@@ -49,6 +49,7 @@ public final class NumberKeys {
     private static final String FRACTION =
             "[+-]?(NaN|Infinity|0[xX].+|([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][+-]?[0-9]+)?[fFdD]?)";
     private static final double LONG_LIMIT = 1e19; // the first round number that no long holds
+    private static final Range ZERO = new Range(0, 0);
     private static final Range NEGATIVE = below(0);
     private static final Range NOT_POSITIVE = below(1);
     private static final Range BEYOND_ARRAYS =
@@ -64,14 +65,14 @@ public final class NumberKeys {
 
     private static Map<String, Rule> rules() {
         Map<String, Rule> rules = new TreeMap<>();
-        rules.put("snapSizeLimitInKb", lenient("a size other than 0", "use -1 for no limit", new Range(0, 0)));
+        rules.put("snapSizeLimitInKb", lenient("a size other than 0", "use -1 for no limit", ZERO));
         rules.put("maxBatchSize", lenient(FITS, "use 0 for no limit", BEYOND_ARRAYS));
         rules.put("intBufferStartingSizeBytes", size(32, 1024));
         rules.put("messageTracker.BufferSize", size(1, 10));
         rules.put("nio.numSelectorThreads", size(1, 1));
         rules.put("commitProcessor.numWorkerThreads", lenient(FITS, "use the number of CPUs", BEYOND_ARRAYS));
         rules.put("commitProcessor.maxCommitBatchSize", positive(1));
-        rules.put("nio.sessionlessCnxnTimeout", positive(10_000));
+        rules.put("nio.sessionlessCnxnTimeout", lenient("a time other than 0", "use 10000", ZERO));
         rules.put("leader.maxConcurrentSnapSyncs", positive(10));
         rules.put("leader.maxConcurrentDiffSyncs", positive(100));
         rules.put("request_throttler.shutdownTimeout", lenient("0 or more", "use 10000", NEGATIVE));
@@ -99,7 +100,7 @@ public final class NumberKeys {
                 MAX_TIMEOUT,
                 new Rule(
                         WHOLE,
-                        List.of(upTo(-2), new Range(0, 0), from(Integer.MAX_VALUE + 1.0)),
+                        List.of(upTo(-2), ZERO, from(Integer.MAX_VALUE + 1.0)),
                         Map.of(),
                         "milliseconds from 1 to " + Integer.MAX_VALUE,
                         "use -1 for 20 ticks"));

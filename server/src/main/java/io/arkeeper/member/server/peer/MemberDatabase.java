@@ -86,7 +86,7 @@ public final class MemberDatabase extends ZKDatabase {
 
     /** See {@link DigestSamples#begin}. */
     public void beginTerm(long epoch, long sentUpTo) {
-        digests.begin(((CheckedTxnSnapLog) snapLog).database().lineage().get().id(), epoch, sentUpTo, dataTree);
+        digests.begin(((CheckedTxnSnapLog) snapLog).database().lineage().get().id(), epoch, sentUpTo, tree());
     }
 
     public DigestComparison tree() {
@@ -125,7 +125,7 @@ public final class MemberDatabase extends ZKDatabase {
                     ? EventBatch.during(() -> super.processTxn(header, txn, digest))
                     : super.processTxn(header, txn, digest);
             unapplied.applied(header.getZxid());
-            digests.applied(header.getZxid(), dataTree);
+            digests.applied(header.getZxid(), tree());
             return result;
         } catch (RuntimeException | StackOverflowError e) {
             throw reported(new NotApplied(List.of(header.getZxid()), e));

@@ -43,6 +43,8 @@ public enum Cause implements Labelled {
     DATABASE_UNREADABLE("database-unreadable"),
     /** The log has a transaction that ZooKeeper cannot apply. */
     TRANSACTION_FAILED("transaction-failed"),
+    /** Its tree differs from that of a quorum. It refuses clients, but goes on voting and logging, and may lead. */
+    DATA_DIFFER("data-differ"),
     /** The server in this process has not answered for some seconds. */
     NOT_RESPONDING("not-responding"),
     /** It shuts down. */

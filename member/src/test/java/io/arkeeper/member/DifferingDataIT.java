@@ -49,7 +49,7 @@ final class DifferingDataIT {
     }
 
     @Test
-    void withoutHealing_itSaysSoAsLongAsItServes() throws Exception {
+    void withoutHealing_itRefusesClientsToo() throws Exception {
         int differing = members.getFirst().get("/readyz").body().startsWith("leads ") ? 1 : 0;
         members.get(2).create(PATH, "right");
         members.get(differing).close();
@@ -60,17 +60,14 @@ final class DifferingDataIT {
                 "wrong");
         members.set(differing, start(differing));
         TestMember member = members.get(differing);
-        member.awaitReady(DEADLINE);
+
+        await().atMost(DEADLINE).until(() -> member.get("/readyz").body().startsWith("refuses clients"));
         members.get(2).create("/next", "written by the others");
 
-        await().atMost(DEADLINE).until(() -> member.read("/next").startsWith("written"));
-
-        assertThat(member.read(PATH)).isEqualTo("wrong");
-        String since = "0x" + Long.toHexString(zxid);
-        assertThat(member.get("/readyz").body())
-                .contains("since transaction %s its data differ from the leader's".formatted(since))
-                .endsWith("run 'arkeeper doctor'\n");
-        assertThat(member.get("/api/v1/member").body()).contains("\"differsSince\":\"%s\"".formatted(since));
+        assertThat(member.get("/readyz").statusCode()).isEqualTo(503);
+        assertThat(member.get("/readyz").body()).endsWith("run 'arkeeper doctor'\n");
+        assertThat(member.get("/api/v1/member").body())
+                .contains("\"differsSince\":\"0x%s\"".formatted(Long.toHexString(zxid)));
         assertThat(members.get(2).get("/api/v1/member").body()).doesNotContain("differ");
     }
 
@@ -94,7 +91,8 @@ final class DifferingDataIT {
 
         assertThat(copy.read(PATH)).isEqualTo("right");
         await().atMost(DEADLINE)
-                .untilAsserted(
-                        () -> assertThat(copy.get("/readyz").body()).contains("its data differ from the leader's"));
+                .untilAsserted(() -> assertThat(copy.get("/readyz").body())
+                        .contains("its data differ from the leader's")
+                        .endsWith("run 'arkeeper doctor'\n"));
     }
 }

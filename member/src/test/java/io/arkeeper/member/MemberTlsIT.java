@@ -10,9 +10,11 @@ import io.arkeeper.core.MemberExit;
 import io.arkeeper.core.tls.TlsMaterial;
 import io.arkeeper.member.common.MemberFailure;
 import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.member.server.LiveDatabase;
 import io.arkeeper.member.server.credentials.TlsSettings;
 import io.arkeeper.member.server.credentials.TlsSettings.ClientAuth;
 import io.arkeeper.member.testing.PeerMessages;
+import io.arkeeper.member.testing.SessionSocket;
 import io.arkeeper.member.testing.TestMember;
 import io.arkeeper.member.testing.TestNames;
 import io.arkeeper.member.testing.TlsProbe;
@@ -20,6 +22,7 @@ import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.TestAuthority;
 import io.arkeeper.testing.TestAuthority.Issued;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -127,6 +130,28 @@ final class MemberTlsIT {
                     .as("the certificate is for names, and for this one it is not")
                     .isInstanceOf(IOException.class);
             assertThat(TlsProbe.plaintext("127.0.77.1", SECURE, "srvr")).isEmpty();
+        }
+    }
+
+    @Test
+    void aMemberThatRefusesClientsClosesThoseWithTlsToo_andStillAnswersCommands() throws Exception {
+        TlsProbe port = clientPort(authority.issue("app.example"), authority);
+        try (TestMember member = start(0, 1)) {
+            member.awaitReady(DEADLINE);
+            LiveDatabase live =
+                    member.member().server().orElseThrow().database().orElseThrow();
+            try (SessionSocket open = new SessionSocket(port.connect("TLSv1.3"))) {
+                live.refuseClients(true);
+
+                assertThatThrownBy(open::next).isInstanceOf(EOFException.class);
+            }
+            assertThatThrownBy(() -> new SessionSocket(port.connect("TLSv1.3"))).isInstanceOf(EOFException.class);
+            assertThat(port.talks()).isTrue();
+
+            live.refuseClients(false);
+            try (SessionSocket again = new SessionSocket(port.connect("TLSv1.3"))) {
+                assertThat(again.id()).isNotZero();
+            }
         }
     }
 

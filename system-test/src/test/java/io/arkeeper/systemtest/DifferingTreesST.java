@@ -53,7 +53,7 @@ final class DifferingTreesST {
 
     /** It may have acknowledged writes that only its tree could apply. */
     @Test
-    void aMemberThatHasLedSinceAllAgreedGoesOnServing() throws Exception {
+    void aMemberThatHasLedSinceAllAgreedKeepsItsData() throws Exception {
         try (TestEnsemble ensemble = agreeing()) {
             String former = ensemble.leader();
             ensemble.stop(former);
@@ -61,7 +61,7 @@ final class DifferingTreesST {
             restartWithWrongValue(ensemble, former);
 
             assertThat(awaitWaiting(ensemble, former)).contains("it has led");
-            assertAllServeInTwoGroups(ensemble, former, "wrong");
+            assertOnlyTheQuorumServes(ensemble, former, "right");
         }
     }
 
@@ -94,7 +94,7 @@ final class DifferingTreesST {
                     right,
                     "distrusts the copy",
                     found -> found.waiting().orElse("").contains("got a full copy"));
-            assertAllServeInTwoGroups(ensemble, right, "right");
+            assertOnlyTheQuorumServes(ensemble, right, "wrong");
         }
     }
 
@@ -129,17 +129,21 @@ final class DifferingTreesST {
                 .orElseThrow();
     }
 
-    private static void assertAllServeInTwoGroups(TestEnsemble ensemble, String alone, String itsValue)
+    private static void assertOnlyTheQuorumServes(TestEnsemble ensemble, String alone, String quorumsValue)
             throws Exception {
-        ensemble.awaitReady();
+        ensemble.awaitReason(alone, "refuses clients");
         await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.sum("arkeeper_trees_differ") == 3);
         assertThat(ensemble.healing(alone).groups())
                 .hasSize(2)
                 .last()
                 .isEqualTo(new HealingReport.Group(List.of(alone)));
         assertThat(ensemble.sum("arkeeper_repairs_total")).isZero();
-        try (ZooKeeper client = TestEnsemble.connect(ensemble.clientsOf(alone))) {
-            assertThat(client.getData(PATH, false, null)).asString(UTF_8).isEqualTo(itsValue);
+        assertThat(ensemble.pods().data(alone).resolve("set-aside")).doesNotExist();
+        assertThat(ensemble.sum("arkeeper_ready")).isEqualTo(2);
+        for (String pod : ensemble.healing(alone).groups().getFirst().pods()) {
+            try (ZooKeeper client = TestEnsemble.connect(ensemble.clientsOf(pod))) {
+                assertThat(client.getData(PATH, false, null)).asString(UTF_8).isEqualTo(quorumsValue);
+            }
         }
     }
 }

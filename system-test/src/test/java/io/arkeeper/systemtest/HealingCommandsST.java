@@ -4,16 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.cli.ensemble.health.EnsembleHealth;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.member.testing.VolumeFaults;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,42 +33,94 @@ final class HealingCommandsST {
     @Test
     void doctorNamesTheGroups_andItsAdviceShowsTheDifferenceAndEndsIt() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
-            shell.run(UP + "300; arkeeper zk -- create /value right");
-            try (ZooKeeper client = shell.connect()) {
-                Children.create(client, "/later", 20);
-            }
-            MemberReport former = shell.leader().orElseThrow();
-            shell.run("arkeeper down");
+            MemberReport former = stoppedWithValue(shell).leader();
             VolumeFaults.changeValue(files(former), "/value", "wrong", 10);
-            shell.run(UP + 300);
+            shell.run(UP + "1 || true");
 
-            await().atMost(LocalShell.TIMEOUT)
-                    .untilAsserted(() -> assertThat(shell.run("arkeeper doctor"))
-                            .containsOnlyOnce("[critical data-differ]")
-                            .contains("(%s)".formatted(former.name()), "Any of them can be the wrong one"));
-            String advice = shell.run("arkeeper doctor");
-            shell.run(Pattern.compile("`(arkeeper export [^`]+)`")
-                    .matcher(advice)
-                    .results()
-                    .map(command -> command.group(1))
-                    .collect(Collectors.joining("\n")));
-            assertThat(shell.run(1, "zdiff *.jsonl.gz")).contains(base64("right"), base64("wrong"));
-
-            if (shell.leader().orElseThrow().name().equals(former.name())) {
-                LocalShell.kill(shell.leader().orElseThrow());
-                await().atMost(LocalShell.TIMEOUT)
-                        .until(() -> shell.members().stream()
-                                                .filter(MemberReport::ready)
-                                                .count()
-                                        == 3
-                                && shell.leader()
-                                        .filter(leader -> !leader.name().equals(former.name()))
-                                        .isPresent());
-            }
+            compareAsDoctorAdvises(shell, former, "wrong", "right");
+            awaitLeader(shell, leader -> !leader.equals(former.name()));
             shell.run("arkeeper member resync " + former.name());
-            await().atMost(LocalShell.TIMEOUT)
-                    .untilAsserted(
-                            () -> assertThat(shell.run("arkeeper doctor")).doesNotContain("data-differ"));
+            assertAllHaveTheRightValue(shell);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aMinorityThatIsRightRefusesClients_andTheRepairKeepsItsData() throws Exception {
+        try (LocalShell shell = new LocalShell(root)) {
+            Stopped stopped = stoppedWithValue(shell);
+            MemberReport right = stopped.members().getLast(); // among equal logs, it wins each election that it is in
+            List<MemberReport> wrong = stopped.members().subList(0, 2);
+            for (MemberReport member : wrong) {
+                VolumeFaults.changeValue(files(member), "/value", "wrong", 10);
+            }
+            shell.run(UP + "1 || true");
+
+            compareAsDoctorAdvises(shell, right, "right", "wrong");
+            awaitLeader(shell, right.name()::equals);
+            for (MemberReport member : wrong) {
+                shell.run("arkeeper member resync " + member.name());
+            }
+            assertAllHaveTheRightValue(shell);
+        }
+    }
+
+    private record Stopped(MemberReport leader, List<MemberReport> members) {}
+
+    private static Stopped stoppedWithValue(LocalShell shell) throws Exception {
+        shell.run(UP + "300; arkeeper zk -- create /value right");
+        try (ZooKeeper client = shell.connect()) {
+            Children.create(client, "/later", 20);
+        }
+        Stopped stopped = new Stopped(
+                shell.leader().orElseThrow(),
+                shell.members().stream()
+                        .sorted(Comparator.comparingInt(MemberReport::id))
+                        .toList());
+        shell.run("arkeeper down");
+        return stopped;
+    }
+
+    private static void compareAsDoctorAdvises(
+            LocalShell shell, MemberReport alone, String itsValue, String quorumsValue) throws Exception {
+        await().atMost(LocalShell.TIMEOUT)
+                .untilAsserted(() -> assertThat(shell.run("arkeeper doctor || true"))
+                        .containsOnlyOnce("[critical data-differ]")
+                        .contains(
+                                "(%s)".formatted(alone.name()),
+                                "Any of them can be the wrong one",
+                                " leads, so a resync")
+                        .contains(alone.name() + ": refuses clients"));
+        shell.run(Pattern.compile("`(arkeeper export [^`]+)`")
+                .matcher(shell.run("arkeeper doctor"))
+                .results()
+                .map(command -> command.group(1))
+                .collect(Collectors.joining("\n")));
+        assertThat(shell.run(1, "zdiff *.jsonl.gz")).contains(base64("right"), base64("wrong"));
+        assertThat(shell.run("arkeeper zk --member %s -- get /value".formatted(alone.name())))
+                .contains(itsValue);
+        assertThat(shell.run("arkeeper zk -- get /value")).contains(quorumsValue);
+    }
+
+    /** As the manual says: it ends each leader that is not the wanted one. */
+    private static void awaitLeader(LocalShell shell, Predicate<String> isWanted) {
+        await().atMost(LocalShell.TIMEOUT).until(() -> {
+            List<MemberReport> members =
+                    shell.members().stream().filter(MemberReport::participates).toList();
+            Optional<MemberReport> leader =
+                    EnsembleHealth.of(members, 3).leader().filter(_ -> members.size() == 3);
+            leader.filter(found -> !isWanted.test(found.name())).ifPresent(LocalShell::kill);
+            return leader.map(MemberReport::name).filter(isWanted).isPresent();
+        });
+    }
+
+    private static void assertAllHaveTheRightValue(LocalShell shell) throws Exception {
+        await().atMost(LocalShell.TIMEOUT)
+                .untilAsserted(() -> assertThat(shell.run("arkeeper doctor")).doesNotContain("data-differ"));
+        assertThat(shell.members()).hasSize(3).allMatch(MemberReport::ready);
+        for (MemberReport member : shell.members()) {
+            assertThat(shell.run("arkeeper zk --member %s -- get /value".formatted(member.name())))
+                    .contains("right");
         }
     }
 

@@ -317,9 +317,9 @@ public final class TestEnsemble implements AutoCloseable {
         return log(pod).contains("ZooKeeper failed; please report it");
     }
 
-    /** Whether one of a pod's processes has logged that its digest is not the leader's. */
+    /** Whether one of a pod's processes has logged that its digest is not the leader's, or has refused clients. */
     public boolean hasHadDifferingData(String pod) {
-        return log(pod).contains("the data differ from the leader's");
+        return log(pod).contains("the data differ from the leader's") || log(pod).contains("refuses clients, because");
     }
 
     /** Whether one of a pod's processes has reported that acknowledged writes are lost. */

@@ -40,7 +40,7 @@ public record EnsembleState(
      * The member for a session.
      *
      * @param requested a pod or its ordinal; otherwise the first that is ready
-     * @throws CommandFailure if it does not exist, or is not ready
+     * @throws CommandFailure if it does not exist, or opens no session for the superuser
      */
     public MemberPod ready(Optional<String> requested, ReleaseName release) {
         if (requested.isEmpty()) {
@@ -57,7 +57,10 @@ public record EnsembleState(
                                                     .collect(Collectors.joining("; ")))));
         }
         MemberPod found = pod(named(requested.get(), podNames())).orElseThrow();
-        if (!found.ready()) {
+        if (!found.ready()
+                && Optional.ofNullable(members.get(found.name()))
+                        .filter(MemberReport::refusesClients)
+                        .isEmpty()) {
             throw new CommandFailure(
                     ExitCode.NO_QUORUM,
                     "%s is not ready (%s), so it opens no session; remove --member to use a member that is ready"

@@ -72,6 +72,7 @@ public record RestartRule(Collection<MemberReport> members, Instant at) {
 
     private boolean serves(Seat seat) {
         return members.stream()
-                .anyMatch(member -> member.ready() && member.id() == seat.id().value());
+                .anyMatch(member ->
+                        member.participates() && member.id() == seat.id().value());
     }
 }

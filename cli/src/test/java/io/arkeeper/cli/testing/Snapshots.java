@@ -175,6 +175,18 @@ public final class Snapshots {
     }
 
     /** A pod without a node and without a container. */
+    public Snapshots outdatedObserver(int ordinal) {
+        pods.computeIfPresent(observer(ordinal), (_, pod) -> ofRevision(pod, "rev-0"));
+        return this;
+    }
+
+    /** The member in this pod is proved to differ from a quorum. */
+    public Snapshots refusingClients(String pod) {
+        members.computeIfPresent(pod, (_, view) -> Views.refusingClients(view));
+        pods.computeIfPresent(pod, (_, view) -> PodCopy.of(view, copy -> copy.ready = false));
+        return this;
+    }
+
     public static PodView pending(PodView pod) {
         return PodCopy.of(pod, copy -> {
             copy.node = Optional.empty();

@@ -77,6 +77,11 @@ public final class Views {
         return with(says(id, voters, reason), "cause", cause.label());
     }
 
+    /** The same member once it is proved to differ from a quorum. */
+    public static MemberReport refusingClients(MemberReport view) {
+        return with(with(with(view, "ready", false), "cause", "data-differ"), "reason", "refuses clients");
+    }
+
     /** The same member with a disk of another ensemble. */
     public static MemberReport belongingTo(String ensemble, MemberReport view) {
         return with(view, "ensemble", ensemble);

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * What another member says, as far as healing needs it.
  *
- * @param leader the one behind which it serves; empty if it does not serve
+ * @param leader the one behind which it serves, also if it refuses clients; empty if it does not serve
  * @param isRestoring whether it takes part in a restore
  * @param digests empty until it has caught up, and before version 0.5.0
  * @param storedBytes the size of its tree as a snapshot

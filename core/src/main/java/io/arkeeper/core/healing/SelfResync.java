@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  *   <li>It does so only if, since all trees last agreed, it has not led and none of those voters got a full copy. Each of their
  *       trees then comes from the agreed one by the same transactions, so they confirm each other. A voter with a copy only repeats
  *       the leader that sent it, and a former leader may have acknowledged writes that only its tree could apply.
+ *   <li>A difference in ACLs starts no resync.
  *   <li>What is not known counts as a no.
  *   <li>Nothing heals while a member takes part in a restore. A recovery has no quorum, and an adopting member does not ask.
  * </ol>
@@ -66,8 +67,15 @@ public record SelfResync(MemberId self, Optional<EnsembleId> ensemble, Map<Membe
                 .anyMatch(term -> currentEpoch <= term.epoch() && term.epoch() < acceptedEpoch);
     }
 
+    /** For a member that is not in the largest group. */
+    public Verdict afterDifference(TreeGroups comparison, Lineage own) {
+        return comparison.differsInAcls()
+                ? Verdict.no("the members' ACLs differ, and only an administrator can tell which are right")
+                : fromAgreeing(comparison.largestGroup(), own);
+    }
+
     /**
-     * For a member whose tree differs from that of the others.
+     * For a member whose data differ from those of the others.
      *
      * @param majority see {@link TreeGroups#largestGroup}
      */

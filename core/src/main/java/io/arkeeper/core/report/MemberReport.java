@@ -107,6 +107,16 @@ public record MemberReport(
                 .toMap();
     }
 
+    /** Whether it is not ready only because its tree differs from that of a quorum. The superuser still gets a session. */
+    public boolean refusesClients() {
+        return cause.equals(Optional.of(Cause.DATA_DIFFER));
+    }
+
+    /** Whether it leads a quorum or is synced with a leader, as a ready member is. */
+    public boolean participates() {
+        return ready || refusesClients();
+    }
+
     /** Whether it takes over an old ensemble and has not switched yet. */
     public boolean isAdopting() {
         return adoption.filter(AdoptionReport::isPending).isPresent();

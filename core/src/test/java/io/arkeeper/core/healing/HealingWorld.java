@@ -268,6 +268,7 @@ final class HealingWorld {
         return new TreeDigests(
                 voter.lineage.id(),
                 epoch,
-                Map.of("0x" + Integer.toHexString(voter.tree.writes()), voter.tree.digest()));
+                Map.of("0x" + Integer.toHexString(voter.tree.writes()), voter.tree.digest()),
+                Map.of());
     }
 }

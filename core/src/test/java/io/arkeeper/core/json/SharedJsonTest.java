@@ -169,7 +169,8 @@ final class SharedJsonTest {
                                 new HealingReport.Group(List.of("zk-0", "zk-2")),
                                 new HealingReport.Group(List.of("zk-1"))),
                         Optional.of("0x700000002"),
-                        Optional.of(new TreeDigests("5e1f", 7, Map.of("0x700000002", "9c0d"))))),
+                        Optional.of(new TreeDigests(
+                                "5e1f", 7, Map.of("0x700000002", "9c0d"), Map.of("0x700000002", "41b7"))))),
                 List.of("00000000000000e1"),
                 Optional.of(new LostWrites(0x600000002L, 0x600000009L)));
         MemberReport sparse = new MemberReport(

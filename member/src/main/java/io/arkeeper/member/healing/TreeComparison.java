@@ -1,7 +1,10 @@
 package io.arkeeper.member.healing;
 
+import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.MemberId;
+import io.arkeeper.core.Obstacle;
 import io.arkeeper.core.Verdict;
+import io.arkeeper.core.healing.ProvenDifference;
 import io.arkeeper.core.healing.RepairKind;
 import io.arkeeper.core.healing.SelfResync;
 import io.arkeeper.core.healing.TreeGroups;
@@ -21,18 +24,23 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the member's tree with those of the voters again and again, and orders a resync where {@link SelfResync} allows it. */
+/**
+ * Compares the member's tree with those of the voters again and again. It tells the {@link ClientRefusal} each confirmed result, and
+ * orders a resync where {@link SelfResync} allows it.
+ */
 public final class TreeComparison implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TreeComparison.class);
     private static final Duration QUICK_INTERVAL = Duration.ofMillis(500);
     private static final Duration USUAL_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration REFUSING_INTERVAL = ProvenDifference.VALID_FOR.dividedBy(5);
     private static final int QUICK_TURNS = 30; // after a term has begun or the result has changed, until all agree
     private static final int REPETITIONS = 3;
 
     private final Healing healing;
     private final MemberContext context;
     private final OwnResync resync;
+    private final ClientRefusal refusal;
     private final Supplier<Optional<LiveDatabase>> database;
     private final Loop loop = new Loop("tree-comparison", QUICK_INTERVAL, this::turn);
 
@@ -47,6 +55,7 @@ public final class TreeComparison implements AutoCloseable {
         this.healing = healing;
         this.context = healing.context();
         this.resync = new OwnResync(healing, disk);
+        this.refusal = new ClientRefusal(context.self());
         this.database = database;
     }
 
@@ -54,8 +63,14 @@ public final class TreeComparison implements AutoCloseable {
         loop.start();
     }
 
+    /** Present while the member refuses clients. Any thread may ask. */
+    public Optional<Obstacle> refusal() {
+        return refusal.obstacle();
+    }
+
     private void turn() {
         Optional<LiveDatabase> live = database.get();
+        live.ifPresent(refusal::expire);
         Optional<ServerView> view = context.status().get().server().filter(ServerView::serving);
         if (live.isEmpty() || view.isEmpty() || context.stop().isGiven()) {
             return;
@@ -66,12 +81,13 @@ public final class TreeComparison implements AutoCloseable {
         }
         if (quickTurns > 0 || System.nanoTime() - nextNanos >= 0) {
             quickTurns = Math.max(0, quickTurns - 1);
-            compare(live.get(), view.get().config().voters());
-            nextNanos = System.nanoTime() + USUAL_INTERVAL.toNanos();
+            compare(live.get(), view.get().config());
+            nextNanos = System.nanoTime() + (refusal().isPresent() ? REFUSING_INTERVAL : USUAL_INTERVAL).toNanos();
         }
     }
 
-    private void compare(LiveDatabase live, Set<MemberId> voters) {
+    private void compare(LiveDatabase live, EnsembleConfig config) {
+        Set<MemberId> voters = config.voters();
         MemberId self = context.self().id();
         SelfResync decision = resync.ask();
         Optional<TreeGroups> found =
@@ -88,6 +104,7 @@ public final class TreeComparison implements AutoCloseable {
         last = found;
         if (!comparison.differs()) {
             healing.compared(found);
+            refusal.onConfirmed(comparison, config, live);
             live.lineage().compared(comparison, self, voters);
             if (comparison.allAgree(voters)) {
                 live.agreedAt(Long.decode(comparison.zxid()));
@@ -96,6 +113,7 @@ public final class TreeComparison implements AutoCloseable {
         } else if (repeated < REPETITIONS) {
             quickTurns = Math.max(quickTurns, REPETITIONS);
         } else {
+            refusal.onConfirmed(comparison, config, live);
             differs(comparison, decision, live);
         }
     }
@@ -115,7 +133,7 @@ public final class TreeComparison implements AutoCloseable {
         Map<MemberId, String> majority = comparison.largestGroup();
         String reason =
                 "its tree differed from that of a majority at transaction %s (%s)".formatted(comparison.zxid(), groups);
-        Verdict verdict = decision.fromAgreeing(majority, live.lineage().get());
+        Verdict verdict = decision.afterDifference(comparison, live.lineage().get());
         if (resync.order(new OwnRepair(RepairKind.DATA_DIFFERED, reason, majority, false, false), decision, verdict)) {
             close();
         }

@@ -50,7 +50,7 @@ final class PeerAnswer {
                 content.get(),
                 report.servers().orElseThrow(),
                 report.config(),
-                report.ready(),
+                report.participates(),
                 report.ensemble().or(report::proposal).map(EnsembleId::new),
                 report.replaces());
         TlsState tls = report.tls()
@@ -88,7 +88,7 @@ final class PeerAnswer {
 
     private static Peer forHealing(MemberReport report) {
         return new Peer(
-                report.leader().filter(_ -> report.ready()).map(MemberId::new),
+                report.leader().filter(_ -> report.participates()).map(MemberId::new),
                 report.config(),
                 report.ensemble().map(EnsembleId::new),
                 report.cause().equals(Optional.of(Cause.RESTORING)),

@@ -80,10 +80,11 @@ public final class Health {
         if (now.state() != MemberState.RUNNING || !now.serves() || now.cause() == Cause.DISK_STALLED) {
             return Optional.of(new Obstacle(now.cause(), now.reason()));
         }
-        return age(now).compareTo(MAX_READY_AGE) > 0
-                ? Optional.of(new Obstacle(
-                        Cause.NOT_RESPONDING, "the server has not answered for %ds".formatted(age(now).toSeconds())))
-                : Optional.empty();
+        if (age(now).compareTo(MAX_READY_AGE) > 0) {
+            return Optional.of(new Obstacle(
+                    Cause.NOT_RESPONDING, "the server has not answered for %ds".formatted(age(now).toSeconds())));
+        }
+        return Optional.of(new Obstacle(now.cause(), now.reason())).filter(own -> own.cause() == Cause.DATA_DIFFER);
     }
 
     private Duration age(MemberStatus now) {

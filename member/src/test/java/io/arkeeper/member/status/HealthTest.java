@@ -129,4 +129,18 @@ final class HealthTest {
         assertThat(health.obstacle(status))
                 .hasValue(new Obstacle(Cause.NOT_RESPONDING, "the server has not answered for 6s"));
     }
+
+    @Test
+    void aMemberThatRefusesClientsIsAliveAndNotReady_andSaysSoOnlyWhileItsServerAnswers() {
+        Obstacle differs = new Obstacle(Cause.DATA_DIFFER, "refuses clients");
+        runs(true, "follows zk-2 as voter in epoch 1");
+        status = status.in(MemberState.RUNNING, differs);
+
+        assertThat(health.live().yes()).isTrue();
+        assertThat(health.obstacle(status)).contains(differs);
+
+        nanos += Duration.ofSeconds(6).toNanos();
+
+        assertThat(health.obstacle(status).map(Obstacle::cause)).contains(Cause.NOT_RESPONDING);
+    }
 }

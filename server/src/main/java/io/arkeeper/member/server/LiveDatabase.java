@@ -4,6 +4,7 @@ import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.database.Finding;
 import io.arkeeper.core.healing.TreeDigests;
+import io.arkeeper.member.server.clients.RefusingPort;
 import io.arkeeper.member.server.peer.MemberDatabase;
 import io.arkeeper.member.server.peer.SnapshotFromMemory;
 import io.arkeeper.member.server.store.DigestComparison;
@@ -13,7 +14,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.quorum.GuardedPeer;
+import org.apache.zookeeper.server.quorum.QuorumAccess;
 import org.apache.zookeeper.server.quorum.QuorumPeer.SyncMode;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ZabState;
 
@@ -71,6 +74,17 @@ public final class LiveDatabase {
     /** See {@link DigestComparison#agreedAt}. */
     public void agreedAt(long zxid) {
         database.tree().agreedAt(zxid);
+    }
+
+    /** See {@link RefusingPort}. It lasts through elections. */
+    public void refuseClients(boolean refuses) {
+        for (ServerCnxnFactory port : QuorumAccess.clientPorts(peer)) {
+            if (port instanceof RefusingPort own) {
+                own.refuseClients(refuses);
+            } else if (refuses) { // extraConfig has chosen ZooKeeper's class, which accepts new connections
+                port.closeAll(RefusingPort.REFUSED);
+            }
+        }
     }
 
     public LineageFile lineage() {

@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server;
 
+import io.arkeeper.member.server.clients.RefusingPort;
 import io.arkeeper.member.server.clients.StatClients;
 import io.arkeeper.member.server.clients.TlsConnection;
 import io.arkeeper.member.server.clients.TlsPort;
@@ -18,7 +19,7 @@ import org.apache.zookeeper.Login;
  * Puts the member's {@link TlsPort} into ZooKeeper's TLS port for clients. ZooKeeper creates the instance by the name of this
  * class.
  */
-public final class TlsConnections extends NettyServerCnxnFactory {
+public final class TlsConnections extends NettyServerCnxnFactory implements RefusingPort {
 
     private final TlsPort port = new TlsPort(this);
     private volatile int perAddress;
@@ -65,6 +66,11 @@ public final class TlsConnections extends NettyServerCnxnFactory {
     public void reconfigure(InetSocketAddress other) {
         super.reconfigure(other);
         port.listens(getParentChannel());
+    }
+
+    @Override
+    public void refuseClients(boolean refuses) {
+        port.refuseClients(refuses);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 
@@ -56,13 +57,30 @@ public final class VolumeFaults {
      */
     public static long changeValue(DatabaseFiles files, String path, String value, int replayed)
             throws IOException, KeeperException {
+        return change(files, replayed, tree -> tree.setData(path, value.getBytes(UTF_8), 0, tree.lastProcessedZxid, 0));
+    }
+
+    /** The same with an ACL that lets every client do everything. The znode's stat stays, and so does ZooKeeper's digest. */
+    public static void openAcl(DatabaseFiles files, String path, int replayed) throws IOException, KeeperException {
+        change(
+                files,
+                replayed,
+                tree -> tree.setACL(
+                        path, Ids.OPEN_ACL_UNSAFE, tree.getNode(path).stat.getAversion()));
+    }
+
+    private interface Change {
+        void of(DataTree tree) throws KeeperException;
+    }
+
+    private static long change(DatabaseFiles files, int replayed, Change change) throws IOException, KeeperException {
         FileTxnSnapLog log = new FileTxnSnapLog(
                 files.logs().getParent().toFile(), files.snapshots().getParent().toFile());
         try {
             DataTree tree = new DataTree();
             ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
             long zxid = log.restore(tree, sessions, (header, txn, digest) -> {});
-            tree.setData(path, value.getBytes(UTF_8), 0, zxid, 0);
+            change.of(tree);
             tree.lastProcessedZxid = zxid - replayed;
             log.save(tree, sessions, true);
             return zxid;

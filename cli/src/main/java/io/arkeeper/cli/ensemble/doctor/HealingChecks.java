@@ -37,7 +37,7 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
     /** A member without a leader, or behind a partition, may see only some of the others. */
     Optional<Finding> groups() {
         return members.values().stream()
-                .filter(MemberReport::ready)
+                .filter(MemberReport::participates)
                 .flatMap(member -> member.healing().stream())
                 .filter(report -> !report.groups().isEmpty())
                 .max(Comparator.comparingInt(report -> report.groups().stream()
@@ -65,10 +65,19 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
                         .formatted(release, group.pods().getFirst()))
                 .collect(Collectors.joining(" and "));
         return FindingCode.DATA_DIFFER.found(
-                "The members hold different data at transaction %s, in the groups %s. Any of them can be the wrong one, also the largest.%s"
-                        .formatted(comparison.comparedAt().orElseThrow(), groups, waiting),
-                "run %s, and compare the files with `zdiff`; then, while a right member leads, run `arkeeper member resync` for each wrong one"
-                        .formatted(exports));
+                "The members hold different data at transaction %s, in the groups %s. Any of them can be the wrong one, also the largest.%s%s"
+                        .formatted(comparison.comparedAt().orElseThrow(), groups, leader(), waiting),
+                ("run %s, and compare the files with `zdiff`; they have the ACLs too, and `arkeeper zk %s --member POD` reads any znode."
+                                + " Decide which group has what the applications wrote. If a wrong member leads, delete its pod until a right one does;"
+                                + " then run `arkeeper member resync POD %<s` for each wrong one (docs/repair.md#data-that-differ)")
+                        .formatted(exports, release));
+    }
+
+    private String leader() {
+        return EnsembleHealth.of(members.values(), members.size())
+                .leader()
+                .map(leader -> " %s leads, so a resync copies its data.".formatted(leader.name()))
+                .orElse("");
     }
 
     private Optional<Finding> volumes(EnsembleHealth health) {
@@ -113,10 +122,10 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
         String waiting = report.waiting()
                 .map(reason -> " It does not repair itself now: %s.".formatted(reason))
                 .orElse("");
-        if (report.damage().isEmpty() || (!member.ready() && waiting.isEmpty())) {
+        if (report.damage().isEmpty() || (!member.participates() && waiting.isEmpty())) {
             return Optional.empty();
         }
-        String what = member.ready()
+        String what = member.participates()
                 ? "a file that its next start needs is damaged: "
                         + report.damage().get()
                 : "its files are damaged";
@@ -129,7 +138,7 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
             return "while the others have quorum, `arkeeper member resync %s %s` replaces its files"
                     .formatted(pod, release);
         }
-        return member.ready()
+        return member.participates()
                 ? "keep its volume, because no quorum serves without it; export or back up the data before any restart"
                 : "keep its volume, because no quorum serves without it; if it reports an I/O error, repair its storage first";
     }

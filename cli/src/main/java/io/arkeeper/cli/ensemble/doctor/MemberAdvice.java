@@ -84,6 +84,9 @@ public record MemberAdvice(String release, String pod, String log, boolean other
                                 : "")
                         + "`arkeeper recover %s --skip-transaction` with the zxid above forms the ensemble again without that transaction"
                                 .formatted(release);
+            case DATA_DIFFER ->
+                "keep its volume, because its data can be the right ones, and compare both sides as the finding"
+                        + " data-differ says; it still votes, and clients use the other members meanwhile";
             case NOT_RESPONDING ->
                 "check the load of its node and its disk; if it stays like this, read its log: " + log;
         };

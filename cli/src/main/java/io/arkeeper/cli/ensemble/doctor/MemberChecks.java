@@ -178,7 +178,7 @@ public final class MemberChecks {
     private static Optional<Finding> configurations(Map<String, MemberReport> members) {
         Set<String> versions = new TreeSet<>();
         members.values().stream()
-                .filter(MemberReport::ready)
+                .filter(MemberReport::participates)
                 .forEach(member -> member.configVersion().ifPresent(versions::add));
         if (versions.size() < 2) {
             return Optional.empty();

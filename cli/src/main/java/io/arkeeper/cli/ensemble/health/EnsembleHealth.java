@@ -19,11 +19,12 @@ import java.util.stream.Collectors;
  *
  * @param leader the member that leads a majority
  * @param voters how many members vote
- * @param serving how many of them serve clients
+ * @param serving how many of them {@linkplain MemberReport#participates participate}
  * @param observers how many members have no vote
- * @param observing how many of these serve clients
+ * @param observing how many of these participate
  * @param adopting whether members take over an old ensemble and have not switched
  * @param split present if further members lead a quorum
+ * @param refusing the pods that participate, but refuse clients because their data differ
  */
 public record EnsembleHealth(
         Optional<MemberReport> leader,
@@ -32,7 +33,8 @@ public record EnsembleHealth(
         int observers,
         int observing,
         boolean adopting,
-        Optional<Split> split) {
+        Optional<Split> split,
+        List<String> refusing) {
 
     /**
      * The health, judged by the newest configuration any of the members knows.
@@ -43,13 +45,13 @@ public record EnsembleHealth(
     public static EnsembleHealth of(Collection<MemberReport> members, int expected) {
         Optional<EnsembleConfig> config = config(members);
         Set<MemberId> serving = members.stream()
-                .filter(MemberReport::ready)
+                .filter(MemberReport::participates)
                 .map(member -> new MemberId(member.id()))
                 .collect(Collectors.toCollection(TreeSet::new));
         Set<MemberId> voting = config.map(EnsembleConfig::voters).orElse(Set.of());
         Set<MemberId> observers = config.map(EnsembleConfig::observers).orElse(Set.of());
         Optional<MemberReport> leader = members.stream()
-                .filter(member -> member.ready() && member.role() == ServerRole.LEADER)
+                .filter(member -> member.participates() && member.role() == ServerRole.LEADER)
                 .max(Comparator.comparingLong(member -> member.epoch().orElse(0L)));
         return new EnsembleHealth(
                 leader,
@@ -58,7 +60,12 @@ public record EnsembleHealth(
                 observers.size(),
                 common(observers, serving),
                 members.stream().anyMatch(MemberReport::isAdopting),
-                Split.of(members));
+                Split.of(members),
+                members.stream()
+                        .filter(MemberReport::refusesClients)
+                        .map(MemberReport::name)
+                        .sorted()
+                        .toList());
     }
 
     /** The newest configuration that any of the members knows. */
@@ -72,7 +79,7 @@ public record EnsembleHealth(
     /** Whether the members that serve are a quorum without those that match, and so hold all data without their volumes. */
     public static boolean isQuorumWithout(Collection<MemberReport> members, Predicate<MemberReport> missing) {
         List<MemberId> others = members.stream()
-                .filter(member -> member.ready() && !missing.test(member))
+                .filter(member -> member.participates() && !missing.test(member))
                 .map(member -> new MemberId(member.id()))
                 .toList();
         return config(members).filter(config -> config.isQuorum(others)).isPresent();
@@ -99,8 +106,15 @@ public record EnsembleHealth(
         return canLose() >= 1;
     }
 
-    /** One sentence for the user, and another one about observers if there are any. */
+    /** One sentence for the user, and further ones about observers and about members that refuse clients. */
     public String sentence() {
+        return withObservers()
+                + refusing.stream()
+                        .map(" %s counts as serving, but refuses clients because its data differ."::formatted)
+                        .collect(Collectors.joining());
+    }
+
+    private String withObservers() {
         return switch (observers) {
             case 0 -> quorum();
             case 1 -> quorum() + (observing == 1 ? " The only observer serves." : " The only observer does not serve.");

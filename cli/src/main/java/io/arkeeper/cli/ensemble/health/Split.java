@@ -48,7 +48,7 @@ public record Split(List<Side> sides) {
 
     static Optional<Split> of(Collection<MemberReport> members) {
         List<MemberReport> serving = members.stream()
-                .filter(MemberReport::ready)
+                .filter(MemberReport::participates)
                 .sorted(Comparator.comparing(MemberReport::name))
                 .toList();
         List<Side> sides = serving.stream()

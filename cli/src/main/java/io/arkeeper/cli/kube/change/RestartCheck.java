@@ -27,7 +27,7 @@ public final class RestartCheck {
             return Optional.empty(); // there is no quorum to lose, and the update may fix that
         }
         String down = now.conditions().stream()
-                .filter(condition -> !now.isObserver(condition.pod()) && !(condition instanceof PodCondition.Serves))
+                .filter(condition -> !now.isObserver(condition.pod()) && !condition.participates())
                 .map(condition -> condition.pod() + " is down (" + condition.sentence() + ")")
                 .collect(Collectors.joining(" and "));
         Set<String> returned = new HashSet<>();

@@ -42,18 +42,43 @@ public record RolloutPlan(EnsembleSnapshot now) {
             return Optional.of(RolloutHold.LEADER_LAST);
         }
         boolean isUnsafe = passesOver(outdated, pod -> !serves(pod))
+                || hasRefusingVoter()
                 || now.restartRule().joinObstacle().isPresent();
         return now.hold().or(() -> Optional.of(RolloutHold.QUORUM).filter(_ -> isUnsafe));
     }
 
     /**
-     * Whether a voter has stopped during Kubernetes' own rollout. A member that only elects a leader has not. A rollout
+     * Whether a voter has stopped during Kubernetes' own rollout, or refuses clients. A member that only elects a leader has not stopped. A rollout
      * with a partition is never taken over, because the hold would remove the partition.
      */
     public boolean needsTakeOver() {
         List<String> outdated = now.outdatedVoters();
         return now.set().filter(set -> set.partition() > 0).isEmpty()
-                && passesOver(outdated, pod -> !runs(pod) || isNodeDown(pod));
+                && (passesOver(outdated, pod -> !runs(pod) || isNodeDown(pod))
+                        || (!outdated.isEmpty() && hasRefusingVoter()));
+    }
+
+    /** A restart does not make such a pod ready, and Kubernetes would wait for that. */
+    private boolean hasRefusingVoter() {
+        return voters().stream().anyMatch(pod -> PodCondition.of(pod, now).refusesClients());
+    }
+
+    /** The next observer to replace, while Kubernetes waits for one that refuses clients. */
+    public Optional<PodView> blockedObserver() {
+        List<PodCondition> observers = now.conditions().stream()
+                .filter(condition -> now.isObserver(condition.pod()))
+                .toList();
+        if (now.observers().filter(EnsembleSet::isOnDelete).isPresent()
+                || !observers.stream().allMatch(PodCondition::participates)
+                || observers.stream().noneMatch(PodCondition::refusesClients)) {
+            return Optional.empty();
+        }
+        return observers.reversed().stream()
+                .map(PodCondition::pod)
+                .filter(now.updating().orElse(List.of())::contains)
+                .filter(pod -> !now.belowPartition().contains(pod))
+                .findFirst()
+                .flatMap(now::pod);
     }
 
     /** These pods in the order of their replacement. */
@@ -144,13 +169,13 @@ public record RolloutPlan(EnsembleSnapshot now) {
     }
 
     private boolean serves(String pod) {
-        return PodCondition.of(pod, now) instanceof PodCondition.Serves;
+        return PodCondition.of(pod, now).participates();
     }
 
     /** If the member does not answer this command, the kubelet's probe decides. */
     private boolean mayServe(String pod) {
         return now.member(pod)
-                .map(MemberReport::ready)
+                .map(MemberReport::participates)
                 .orElseGet(() -> now.pod(pod).orElseThrow().ready());
     }
 

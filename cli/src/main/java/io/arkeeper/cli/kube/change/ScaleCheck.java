@@ -99,7 +99,7 @@ public final class ScaleCheck {
 
     private static Map<MemberId, Presence> presences(EnsembleSnapshot now, Set<String> unavailable) {
         return now.members().values().stream()
-                .filter(member -> member.ready() && !unavailable.contains(member.name()))
+                .filter(member -> member.participates() && !unavailable.contains(member.name()))
                 .collect(Collectors.toMap(member -> new MemberId(member.id()), _ -> Presence.IN_SYNC, (a, _) -> a));
     }
 

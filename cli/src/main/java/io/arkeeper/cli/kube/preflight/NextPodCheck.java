@@ -58,7 +58,7 @@ final class NextPodCheck {
                 .orElse(set);
         List<Tree> neighbours = new UnfinishedPods(cluster).in(now.namespace());
         List<Tree> running = restarts.stream()
-                .filter(pod -> PodCondition.of(pod, now) instanceof PodCondition.Serves)
+                .filter(pod -> PodCondition.of(pod, now).participates())
                 .flatMap(pod -> cluster.get(ApiResource.PODS.path(now.namespace(), pod)).stream())
                 .toList();
         for (Tree pod : running) {

@@ -75,7 +75,8 @@ public record RejoinCheck(Cluster cluster, EnsembleSnapshot now, Instant at) {
 
     /** For an upgrade. It only warns if it also restarts a voter that is down, because that may be the repair. */
     public Optional<Check> ofNodes(RenderedManifest after, List<String> restarts) {
-        boolean allServe = restarts.stream().allMatch(pod -> PodCondition.of(pod, now) instanceof PodCondition.Serves);
+        boolean allServe =
+                restarts.stream().allMatch(pod -> PodCondition.of(pod, now).participates());
         return new NextPodCheck(cluster, now, after.statefulSet().orElseThrow())
                 .obstacle(restarts)
                 .map(why -> allServe

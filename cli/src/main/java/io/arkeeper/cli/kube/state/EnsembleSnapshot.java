@@ -404,9 +404,14 @@ public record EnsembleSnapshot(
         };
     }
 
-    /** Every pod ready and of the newest revision, every member serving, and no change running. */
+    /** Every pod of the newest revision, every member participating, and no change running. */
     public boolean isSettled() {
-        return isNoticed() && updating().isEmpty() && pods.size() == podNames().size() && hasItsMembers() && allServe();
+        return isNoticed()
+                && updating().isEmpty()
+                && pods.size() == podNames().size()
+                && hasItsMembers()
+                && health().hasQuorum()
+                && conditions().stream().allMatch(PodCondition::participates);
     }
 
     /** The wanted numbers of voters and observers. */

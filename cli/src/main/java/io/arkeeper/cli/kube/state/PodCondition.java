@@ -25,6 +25,16 @@ public sealed interface PodCondition {
     /** One sentence for the user, without a full stop. */
     String sentence();
 
+    /** See {@link MemberReport#refusesClients}. Kubernetes takes such a pod for down, although its member votes. */
+    default boolean refusesClients() {
+        return this instanceof NotServing member && member.cause().equals(Optional.of(Cause.DATA_DIFFER));
+    }
+
+    /** Whether its member counts for the quorum, and has no start to finish. */
+    default boolean participates() {
+        return this instanceof Serves || refusesClients();
+    }
+
     /** It serves clients. */
     record Serves(String pod, String sentence) implements PodCondition {}
 

@@ -23,7 +23,9 @@ public final class ReleaseUse {
         return now.pods().stream()
                 .filter(pod -> !pod.deleting())
                 .filter(pod -> pod.ready()
-                        || now.member(pod.name()).filter(MemberReport::ready).isPresent())
+                        || now.member(pod.name())
+                                .filter(MemberReport::participates)
+                                .isPresent())
                 .map(pod -> pod.name() + " serves")
                 .findFirst();
     }

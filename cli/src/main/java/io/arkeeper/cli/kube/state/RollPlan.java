@@ -2,7 +2,6 @@ package io.arkeeper.cli.kube.state;
 
 import io.arkeeper.cli.ensemble.health.EnsembleHealth;
 import io.arkeeper.cli.kube.objects.PodView;
-import io.arkeeper.cli.kube.state.PodCondition.Serves;
 import io.arkeeper.core.report.MemberReport;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +44,7 @@ public final class RollPlan {
             return new Wait("Kubernetes has not yet seen the last change of the StatefulSet");
         }
         Optional<PodCondition> notServing = now.conditions().stream()
-                .filter(condition -> !(condition instanceof Serves))
+                .filter(condition -> !condition.participates())
                 .findFirst();
         if (notServing.isPresent()) {
             return new Wait(

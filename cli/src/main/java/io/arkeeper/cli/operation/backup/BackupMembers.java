@@ -38,7 +38,7 @@ record BackupMembers(Ensemble client) {
 
     Optional<MemberReport> leader() {
         return reports().stream()
-                .filter(member -> member.ready() && leads(member))
+                .filter(member -> member.participates() && leads(member))
                 .findFirst();
     }
 

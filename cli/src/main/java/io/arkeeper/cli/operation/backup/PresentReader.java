@@ -35,7 +35,7 @@ record PresentReader(BackupMembers members) {
     private PresentData read(String order) throws InterruptedException {
         Optional<String> pod = members.leader().map(MemberReport::name);
         Instant asked = Instant.now();
-        Optional<MemberReport> answer = pod.flatMap(members::report).filter(MemberReport::ready);
+        Optional<MemberReport> answer = pod.flatMap(members::report).filter(MemberReport::participates);
         Instant answered = Instant.now();
         if (answer.isEmpty()) {
             return withoutLeader();

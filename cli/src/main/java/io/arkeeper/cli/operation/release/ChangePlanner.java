@@ -146,7 +146,7 @@ record ChangePlanner(ClusterRelease target, Supplier<ChartRenderer> chart) {
     }
 
     private static boolean mayBeElecting(EnsembleSnapshot now) {
-        boolean areReady = now.members().values().stream().allMatch(member -> member.ready());
+        boolean areReady = now.members().values().stream().allMatch(member -> member.participates());
         return now.config().isPresent() && !(areReady && now.health().hasQuorum());
     }
 

@@ -58,6 +58,10 @@ final class Rollout {
             return Optional.of("the update strategy is OnDelete, so delete the voters' pods one at a time, or run '%s'"
                     .formatted(target.line("roll")));
         }
+        new RolloutPlan(now)
+                .blockedObserver()
+                .filter(_ -> isNewest())
+                .ifPresent(pod -> delete(pod, "because Kubernetes waits for an observer whose data differ"));
         Optional<String> waiting = isOvertaken || planned.restarts().isManual() ? Optional.empty() : replaceVoters(now);
         return waiting.or(() -> now.restartRule()
                         .joinObstacle()
@@ -85,7 +89,7 @@ final class Rollout {
         RolloutPlan plan = new RolloutPlan(now);
         if (now.hold().isEmpty()) {
             if (plan.needsTakeOver() && apply(Optional.of(RolloutHold.QUORUM))) {
-                listener.step("another voter is down, so this command replaces the remaining pods itself");
+                listener.step("another voter is not ready, so this command replaces the remaining pods itself");
             }
             return Optional.empty();
         }
@@ -96,7 +100,7 @@ final class Rollout {
             case RollPlan.Done _ -> apply(Optional.empty());
             case RollPlan.Restart(String pod, String why) -> {
                 if (isNewest()) {
-                    if (PodCondition.of(pod, now) instanceof PodCondition.Serves) {
+                    if (PodCondition.of(pod, now).participates()) {
                         stopped.add(pod);
                     }
                     delete(now.pod(pod).orElseThrow(), why);
@@ -109,7 +113,7 @@ final class Rollout {
 
     private boolean isSteady(EnsembleSnapshot now) {
         List<String> found = now.conditions().stream()
-                .filter(condition -> !(condition instanceof PodCondition.Serves) && !now.isObserver(condition.pod()))
+                .filter(condition -> !condition.participates() && !now.isObserver(condition.pod()))
                 .map(PodCondition::pod)
                 .toList();
         if (!found.equals(down)) {

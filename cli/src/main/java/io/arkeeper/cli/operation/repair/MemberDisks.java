@@ -76,7 +76,7 @@ final class MemberDisks {
         if (self.isEmpty()) {
             return new Silent(answer.isSuccess() ? "another program answers there" : answer.body());
         }
-        if (self.get().ready()) {
+        if (self.get().participates()) {
             return new Holds(serving(pod, self.get()), true);
         }
         if (self.get().disk().content().isEmpty()) {

@@ -32,7 +32,7 @@ public record MemberResync(Ensemble ensemble, Duration timeout, Listener listene
                         before,
                         () -> ensemble.pods().stream()
                                 .flatMap(other -> disks.self(other).stream())
-                                .filter(other -> other.ready() && other.id() != before.id())
+                                .filter(other -> other.participates() && other.id() != before.id())
                                 .flatMap(other -> other.load().stream())
                                 .findFirst());
         HttpGet.Answer answer = ensemble.postControl(pod, Ensemble.controlPort(before), "/resync", "");
@@ -44,7 +44,7 @@ public record MemberResync(Ensemble ensemble, Duration timeout, Listener listene
         listener.step("%s moves its data aside: %s".formatted(pod, answer.body().strip()));
         return new Wait(timeout, POLL_INTERVAL)
                 .forResult(() -> disks.self(pod)
-                        .filter(now -> now.ready() && !now.startedAt().equals(before.startedAt())))
+                        .filter(now -> now.participates() && !now.startedAt().equals(before.startedAt())))
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.TOO_LATE,
                         "%s did not serve within %d s: %s; it continues without this command, see its state with `status`"

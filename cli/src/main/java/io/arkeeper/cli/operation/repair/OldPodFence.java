@@ -23,7 +23,7 @@ record OldPodFence(Connection connection, String pod) {
         String order = pod + " " + String.join(" ", deletion.fence());
         Map<String, CompletableFuture<HttpGet.Answer>> asked = new TreeMap<>();
         now.members().forEach((voter, report) -> {
-            if (report.ready() && !now.isObserver(voter) && !voter.equals(pod)) {
+            if (report.participates() && !now.isObserver(voter) && !voter.equals(pod)) {
                 asked.put(
                         voter,
                         ParallelRequests.ask(() -> connection

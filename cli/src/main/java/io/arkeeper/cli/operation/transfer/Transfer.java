@@ -120,7 +120,7 @@ public record Transfer(Ensemble ensemble, Listener listener, Optional<String> me
                     "%s runs version %s, and export and import need 0.3.0 or newer; upgrade the release"
                             .formatted(reader.name(), reader.version().orElseThrow()));
         }
-        if (!reader.ready()) {
+        if (!reader.participates()) {
             throw new CommandFailure(ExitCode.NO_QUORUM, "no voter serves; `status` says why");
         }
         return tasks;

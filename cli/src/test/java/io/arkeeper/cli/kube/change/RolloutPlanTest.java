@@ -3,6 +3,7 @@ package io.arkeeper.cli.kube.change;
 import static io.arkeeper.cli.testing.Snapshots.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.cli.kube.objects.PodView;
 import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.objects.StatefulSetView;
 import io.arkeeper.cli.kube.release.RenderedManifest;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RolloutPlanTest {
 
@@ -80,6 +83,49 @@ final class RolloutPlanTest {
         assertThat(next(outdated(3, 1, 2), false)).isEqualTo(new Restart(pod(1), "a follower"));
         assertThat(next(outdated(3, 2), false)).isEqualTo(new Restart(pod(2), "the leader, last of all"));
         assertThat(next(outdated(3), false)).isEqualTo(new Done());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aVoterThatRefusesClientsCountsForTheQuorum_andTheCommandDoesNotWaitUntilItIsReady(int ordinal) {
+        Snapshots before = Snapshots.of(3).refusingClients(pod(ordinal));
+        VoterRestarts restarts = restarts(before, "{}");
+
+        assertThat(restarts)
+                .isEqualTo(new VoterRestarts(List.of(pod(1), pod(0), pod(2)), Optional.of(RolloutHold.QUORUM), false));
+        assertThat(RestartCheck.obstacle(before.take(), restarts)).isEmpty();
+        assertThat(next(outdated(3, 0, 1, 2).refusingClients(pod(ordinal)), false))
+                .isEqualTo(new Restart(pod(1), "a follower"));
+        assertThat(next(outdated(3, 0, 2).refusingClients(pod(ordinal)), false, pod(1)))
+                .isEqualTo(new Restart(pod(0), "a follower"));
+        assertThat(next(outdated(3, 2).refusingClients(pod(ordinal)), false, pod(1), pod(0)))
+                .isEqualTo(new Restart(pod(2), "the leader, last of all"));
+        assertThat(before.take().isSettled()).isTrue();
+    }
+
+    @Test
+    void aVoterThatRefusesClientsIsNotRestartedIfTheQuorumNeedsIt() {
+        assertThat(next(firstPending(outdated(3, 1)).refusingClients(pod(1)), true))
+                .isInstanceOf(Wait.class);
+    }
+
+    @Test
+    void aRolloutIsTakenOverIfAReplacedVoterRefusesClients() {
+        assertThat(new RolloutPlan(outdated(5, 0).refusingClients(pod(4)).take()).needsTakeOver())
+                .isTrue();
+        assertThat(new RolloutPlan(outdated(5).refusingClients(pod(4)).take()).needsTakeOver())
+                .isFalse();
+    }
+
+    @Test
+    void theCommandReplacesObserversOnlyWhileKubernetesWaitsForOneThatRefusesClients() {
+        Snapshots ensemble = Snapshots.of(3).observed(3).outdatedObserver(0).outdatedObserver(1);
+        assertThat(new RolloutPlan(ensemble.take()).blockedObserver()).isEmpty();
+
+        ensemble.refusingClients(Snapshots.observer(2));
+
+        assertThat(new RolloutPlan(ensemble.take()).blockedObserver().map(PodView::name))
+                .contains(Snapshots.observer(1));
     }
 
     @Test

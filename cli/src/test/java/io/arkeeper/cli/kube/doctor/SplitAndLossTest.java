@@ -77,4 +77,17 @@ final class SplitAndLossTest {
             assertThat(finding.advice()).contains("`arkeeper backup list myzk -n prod`");
         });
     }
+
+    @Test
+    void aLeaderThatRefusesClientsStillHasItsQuorum() {
+        Snapshots ensemble = Snapshots.of(3).refusingClients(Snapshots.pod(2));
+
+        assertThat(ensemble.take().sentence())
+                .isEqualTo("myzk-zookeeper-2 leads in epoch 1; 3 of 3 voters serve, so the ensemble can lose one."
+                        + " myzk-zookeeper-2 counts as serving, but refuses clients because its data differ.");
+        assertThat(found("no-quorum", ensemble)).isEmpty();
+        assertThat(found("member-not-serving", ensemble))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.advice()).startsWith("keep its volume"));
+    }
 }

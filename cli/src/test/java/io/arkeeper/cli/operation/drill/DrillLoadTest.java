@@ -136,7 +136,7 @@ final class DrillLoadTest {
     private static EnsembleHealth voters(int voters, int serving) {
         MemberReport leader = MemberReports.read("""
                 {"name":"zk-0","id":1,"state":"RUNNING","ready":true,"reason":"it leads","role":"leader","epoch":1}""").orElseThrow();
-        return new EnsembleHealth(Optional.of(leader), voters, serving, 0, 0, false, Optional.empty());
+        return new EnsembleHealth(Optional.of(leader), voters, serving, 0, 0, false, Optional.empty(), List.of());
     }
 
     private final class Ground extends NoEnsemble {

@@ -22,6 +22,8 @@ final class ClientGuards {
     final FailedLogins failedLogins = new FailedLogins();
     private final CounterSet closed = ClosedConnections.counter();
 
+    volatile boolean refusesClients; // see RefusingPort
+
     void closed(DisconnectReason reason) {
         closed.inc(ClosedConnections.key(reason));
     }

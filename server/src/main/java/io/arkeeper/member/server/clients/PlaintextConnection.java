@@ -8,6 +8,7 @@ import io.arkeeper.member.server.limits.PartialRequestBudget;
 import io.arkeeper.member.server.limits.UnreadAnswerBudget;
 import io.arkeeper.member.server.login.AuditedConnection;
 import io.arkeeper.member.server.login.RequestedChange;
+import io.arkeeper.member.server.login.SuperuserScheme;
 import io.arkeeper.member.server.process.ProcessContext;
 import io.arkeeper.member.server.requests.AddressedConnection;
 import io.arkeeper.member.server.requests.FloodControl;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Queue;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.ReplyHeader;
@@ -141,8 +143,29 @@ final class PlaintextConnection extends NioConnection
         } catch (IOException | CancelledKeyException e) {
             return true; // ZooKeeper fails too, and closes the connection
         }
-        return !length.hasRemaining()
-                && (OversizedRequests.isLength(length.getInt(0)) || partial.arrives(length.getInt(0), 0));
+        if (length.hasRemaining()) {
+            return false;
+        }
+        if (OversizedRequests.isLength(length.getInt(0))) {
+            return true; // or a four-letter command
+        }
+        if (guards.refusesClients && !mayBeSuperuser()) {
+            close(RefusingPort.REFUSED);
+            return false;
+        }
+        return partial.arrives(length.getInt(0), 0);
+    }
+
+    /** The superuser connects from inside the pod, and authenticates only once it has a session. A sidecar can look the same. */
+    private boolean mayBeSuperuser() {
+        return Loopback.isInsidePod(from.getAddress())
+                || from.getAddress().equals(socket.socket().getLocalAddress());
+    }
+
+    /** Until a client has authenticated as the superuser, it can only do that, or end its session. */
+    private boolean isRefused(ByteBuffer request) {
+        int type = request.limit() < 2 * Integer.BYTES ? OpCode.error : request.getInt(Integer.BYTES);
+        return type != OpCode.auth && type != OpCode.closeSession && !SuperuserScheme.hasAuthenticated(this);
     }
 
     @Override
@@ -152,6 +175,10 @@ final class PlaintextConnection extends NioConnection
 
     @Override
     protected void readRequest() throws IOException {
+        if (guards.refusesClients && isRefused(incomingBuffer)) {
+            disconnectReason = RefusingPort.REFUSED;
+            throw new CloseRequestException("the member refuses clients", disconnectReason);
+        }
         Optional<SuperuserSession> audited = superuser;
         if (audited.isPresent()) {
             RequestedChange asked = RequestedChange.of(incomingBuffer);

@@ -1,6 +1,7 @@
 package io.arkeeper.member.server.clients;
 
 import io.arkeeper.member.server.login.ClientLogin;
+import io.arkeeper.member.server.login.SuperuserScheme;
 import io.arkeeper.member.server.process.PodCpus;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
@@ -21,7 +22,7 @@ import org.apache.zookeeper.server.ZooKeeperServer;
  * The plaintext port for clients. Its connections are {@link PlaintextConnection}s, and it refuses blocked addresses. ZooKeeper
  * creates the instance by the name of this class.
  */
-public final class PlaintextConnections extends NIOServerCnxnFactory implements DelayableConnections {
+public final class PlaintextConnections extends NIOServerCnxnFactory implements DelayableConnections, RefusingPort {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
@@ -61,6 +62,17 @@ public final class PlaintextConnections extends NIOServerCnxnFactory implements 
     @Override
     public void delayFor(Duration time) {
         delayUntil = System.nanoTime() + time.toNanos();
+    }
+
+    /** The superuser is still served here, because repairs and the leader's own changes need its sessions. */
+    @Override
+    public void refuseClients(boolean refuses) {
+        guards.refusesClients = refuses;
+        for (ServerCnxn connection : cnxns) {
+            if (refuses && !SuperuserScheme.hasAuthenticated(connection)) {
+                connection.close(REFUSED);
+            }
+        }
     }
 
     /** It blocks the selector, which has no session to serve while there is no server. */

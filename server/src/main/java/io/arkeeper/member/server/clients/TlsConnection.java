@@ -99,7 +99,17 @@ public final class TlsConnection {
         if (isMalformed(whole)) {
             guards.blocked.malformed(channel.remoteAddress());
         }
+        if (guards.refusesClients && beginsWithRequest(whole)) {
+            whole.release();
+            connection.close(RefusingPort.REFUSED);
+            return Unpooled.EMPTY_BUFFER;
+        }
         return whole;
+    }
+
+    /** A four-letter command looks like a length that is too large. */
+    private static boolean beginsWithRequest(ByteBuf whole) {
+        return whole.readableBytes() >= Integer.BYTES && !OversizedRequests.isLength(whole.getInt(whole.readerIndex()));
     }
 
     /** What has arrived behind the length of the request that is too long. Complete requests may come before it. */

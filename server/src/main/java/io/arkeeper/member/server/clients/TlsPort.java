@@ -88,6 +88,14 @@ public final class TlsPort {
                 && Loopback.isOfSidecar(TlsConnection.address(client), own.getAddress());
     }
 
+    /** See {@link RefusingPort}. The superuser never connects with TLS. */
+    public void refuseClients(boolean refuses) {
+        guards.refusesClients = refuses;
+        if (refuses) {
+            limits.closeAll(RefusingPort.REFUSED);
+        }
+    }
+
     public boolean isFull() {
         return limits.getMaxCnxns() > 0 && all.get() > limits.getMaxCnxns();
     }

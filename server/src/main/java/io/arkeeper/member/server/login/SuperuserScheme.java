@@ -20,6 +20,10 @@ public final class SuperuserScheme implements AuthenticationProvider {
 
     public static final String NAME = "super";
 
+    public static boolean hasAuthenticated(ServerCnxn connection) {
+        return connection.getAuthInfo().stream().anyMatch(id -> id.getScheme().equals(NAME));
+    }
+
     @Override
     public String getScheme() {
         return NAME;

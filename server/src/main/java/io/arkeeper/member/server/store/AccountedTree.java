@@ -26,7 +26,8 @@ import org.apache.zookeeper.server.NodeHashMapImpl;
 import org.apache.zookeeper.server.ServerAccess;
 
 /**
- * A tree that knows how much heap it takes, by {@link ZnodeCost}, and which of its znodes are too large for clients.
+ * A tree that knows how much heap it takes, by {@link ZnodeCost}, which of its znodes are too large for clients, and its
+ * {@link AclSum}.
  *
  * <p>One thread at a time changes a znode. Any thread may read the figures, which follow a change within its transaction.
  */
@@ -44,6 +45,7 @@ public class AccountedTree extends CountingTree {
 
     private final SubtreeUsage subtrees = new SubtreeUsage(this);
     private final SequenceCounters counters = new SequenceCounters();
+    private final AclSum aclSum = new AclSum();
     private final AtomicLong znodeBytes = new AtomicLong();
     private final AtomicLong aclBytes = new AtomicLong();
     private final Map<Long, Long> closingBytes = new ConcurrentHashMap<>();
@@ -54,6 +56,7 @@ public class AccountedTree extends CountingTree {
         for (Map.Entry<String, DataNode> entry : ZooKeeperFields.nodes(this).entrySet()) {
             if (!entry.getKey().equals("/")) { // the root also has the path ""
                 count(entry.getKey(), entry.getValue(), 1);
+                sumAcl(entry.getKey(), entry.getValue(), 1);
             }
         }
         countAcls();
@@ -65,6 +68,11 @@ public class AccountedTree extends CountingTree {
 
     public SequenceCounters sequenceCounters() {
         return counters;
+    }
+
+    /** Only for the thread that changes the tree. */
+    public long aclSum() {
+        return aclSum.get();
     }
 
     public long heapBytes() {
@@ -136,12 +144,20 @@ public class AccountedTree extends CountingTree {
     public void createNode(
             String path, byte[] data, List<ACL> acl, long owner, int parentVersion, long zxid, long time, Stat shown)
             throws NoNodeException, NodeExistsException {
-        FuzzyTree.deleteLaterZnode(this, path, zxid);
-        synchronized (subtrees) {
-            super.createNode(path, data, acl, owner, parentVersion, zxid, time, shown);
-            subtrees.changed(path, 1, data == null ? 0 : data.length);
+        if (getNode(path) != null) {
+            FuzzyTree.deleteLaterZnode(this, path, zxid);
+            sumAcl(path, getNode(path), -1); // ZooKeeper gives a znode that exists the new ACL, and then fails
         }
-        DataNode node = getNode(path);
+        DataNode node;
+        try {
+            synchronized (subtrees) {
+                super.createNode(path, data, acl, owner, parentVersion, zxid, time, shown);
+                subtrees.changed(path, 1, data == null ? 0 : data.length);
+            }
+        } finally {
+            node = getNode(path);
+            sumAcl(path, node, 1);
+        }
         count(path, node, 1);
         aclBytes.addAndGet(ownAclBytes(node));
         childrenChanged(path, 1);
@@ -152,11 +168,13 @@ public class AccountedTree extends CountingTree {
         FuzzyTree.deleteLaterChildren(this, path, zxid);
         DataNode node = getNode(path);
         long ofAcl = ownAclBytes(node);
+        List<ACL> acl = node == null ? List.of() : getACL(node);
         synchronized (subtrees) {
             super.deleteNode(path, zxid);
             subtrees.changed(path, -1, dataBytes(node));
         }
         count(path, node, -1);
+        aclSum.count(path, acl, -1);
         counters.forget(path, node.stat.getCversion());
         aclBytes.addAndGet(-ofAcl);
         childrenChanged(path, -1);
@@ -180,11 +198,15 @@ public class AccountedTree extends CountingTree {
 
     @Override
     public Stat setACL(String path, List<ACL> acl, int version) throws NoNodeException {
-        long before = ownAclBytes(path);
-        Stat stat = super.setACL(path, acl, version);
-        if (aclBytes != null) { // ZooKeeper's constructor calls this too
-            aclBytes.addAndGet(ownAclBytes(path) - before);
+        if (aclBytes == null) { // ZooKeeper's constructor calls this too
+            return super.setACL(path, acl, version);
         }
+        DataNode node = getNode(path);
+        long before = ownAclBytes(node);
+        sumAcl(path, node, -1);
+        Stat stat = super.setACL(path, acl, version);
+        sumAcl(path, node, 1);
+        aclBytes.addAndGet(ownAclBytes(node) - before);
         return stat;
     }
 
@@ -193,6 +215,7 @@ public class AccountedTree extends CountingTree {
     public void deserialize(InputArchive in, String tag) throws IOException {
         NodeHashMapImpl nodes = (NodeHashMapImpl) ZooKeeperFields.nodes(this);
         znodeBytes.set(0);
+        aclSum.clear();
         closingBytes.clear();
         large.clear();
         counters.clear();
@@ -201,6 +224,9 @@ public class AccountedTree extends CountingTree {
         nodes.afterEachPut((path, node) -> {
             if (ServerAccess.hasUnknownAcl(this, node)) {
                 withUnknownAcl.add(node);
+                aclSum.count(path, FuzzyTree.LOST_ACL, 1);
+            } else {
+                sumAcl(path, node, 1);
             }
             count(path, node, 1);
             counters.note(path, node.stat.getCversion());
@@ -230,6 +256,12 @@ public class AccountedTree extends CountingTree {
     private void countAcls() {
         aclBytes.set(
                 ServerAccess.acls(this).stream().mapToLong(AccountedTree::cost).sum());
+    }
+
+    private void sumAcl(String path, DataNode node, int sign) {
+        if (node != null) {
+            aclSum.count(path, getACL(node), sign);
+        }
     }
 
     private void count(String path, DataNode node, int sign) {

@@ -67,6 +67,10 @@ final class FuzzyReplayTest {
             assertThat(listed(copy, "")).as("seed %d", seed).isEqualTo(listed(leader, ""));
             assertThat(copy.getNodeCount()).as("seed %d", seed).isEqualTo(leader.getNodeCount());
             assertThat(copy.getTreeDigest()).as("seed %d", seed).isEqualTo(leader.getTreeDigest());
+            if (copy instanceof AccountedTree accounted) {
+                AccountedTree loaded = copy(accounted, new AccountedTree());
+                assertThat(accounted.aclSum()).as("seed %d", seed).isEqualTo(loaded.aclSum());
+            }
         }
     }
 
@@ -136,7 +140,7 @@ final class FuzzyReplayTest {
                 .allMatch(line -> line.startsWith("'/lost' permits nothing"));
     }
 
-    private static <T extends DataTree> T copy(DataTree from, T to) throws IOException {
+    static <T extends DataTree> T copy(DataTree from, T to) throws IOException {
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         from.serialize(BinaryOutputArchive.getArchive(snapshot), "tree");
         to.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(snapshot.toByteArray())), "tree");

@@ -151,12 +151,19 @@ public final class RunningMember implements AutoCloseable {
                         server::view,
                         context::reports,
                         new IdentityNode(clients, self, parts.random())::agree)::find);
+        comparison = new TreeComparison(parts.healing(), disk, server::database);
         serverWatch = new ServerWatch(
-                context, server, disk.gauge(), recorder, firstElection, parts.adoption()::activity, this::endAsForeign);
+                context,
+                server,
+                disk.gauge(),
+                recorder,
+                firstElection,
+                parts.adoption()::activity,
+                comparison::refusal,
+                this::endAsForeign);
         diskWatch = new DiskWatch(volume::check, disk.space()::ofEach, status, this::endForSpace);
         fileCheck = new FileCheck(parts.healing(), disk, server::database, parts.random());
         missingFiles = new MissingFileCheck(parts.healing(), disk, server::database);
-        comparison = new TreeComparison(parts.healing(), disk, server::database);
         epochCheck = new EpochCheck(parts.healing(), disk, server::database);
         smallestVolume = SmallestVolume.loop(context, server::leads, volume);
         membership = new LeaderLoop(

@@ -57,6 +57,7 @@ final class ServerWatch implements AutoCloseable {
     private final Supplier<Topology> topology;
     private final PeerQuestions questions;
     private final Supplier<Optional<Obstacle>> adopting;
+    private final Supplier<Optional<Obstacle>> refusal;
     private final Consumer<String> whenForeign;
     private final Loop checking = new Loop("server-watch", this::pause, this::check);
     private final Loop explaining = new Loop("election-outlook", PEER_POLL_INTERVAL, this::explain);
@@ -67,6 +68,7 @@ final class ServerWatch implements AutoCloseable {
 
     /**
      * @param adopting what the member does while it takes over an old ensemble
+     * @param refusal why it refuses clients although its server serves
      * @param whenForeign is told why the member must stop electing: its next start would decide otherwise
      */
     ServerWatch(
@@ -76,6 +78,7 @@ final class ServerWatch implements AutoCloseable {
             EnsembleIdRecorder recorder,
             FirstElection firstElection,
             Supplier<Optional<Obstacle>> adopting,
+            Supplier<Optional<Obstacle>> refusal,
             Consumer<String> whenForeign) {
         this.self = context.self();
         this.server = server;
@@ -87,6 +90,7 @@ final class ServerWatch implements AutoCloseable {
         this.topology = context.topology();
         this.questions = context.questions();
         this.adopting = adopting;
+        this.refusal = refusal;
         this.whenForeign = whenForeign;
     }
 
@@ -116,7 +120,8 @@ final class ServerWatch implements AutoCloseable {
                 .or(() -> server.syncTime()
                         .filter(gauge::hangsFor)
                         .map(limit -> stalled("the measurement of its free space", limit)))
-                .or(adopting);
+                .or(adopting)
+                .or(() -> refusal.get().filter(_ -> serving));
         if (activity.isPresent()) {
             status.enter(MemberState.RUNNING, activity.get());
         } else if (serving) {

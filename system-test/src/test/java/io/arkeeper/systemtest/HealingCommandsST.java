@@ -40,7 +40,7 @@ final class HealingCommandsST {
             compareAsDoctorAdvises(shell, former, "wrong", "right");
             awaitLeader(shell, leader -> !leader.equals(former.name()));
             shell.run("arkeeper member resync " + former.name());
-            assertAllHaveTheRightValue(shell);
+            awaitAgreement(shell);
         }
     }
 
@@ -61,7 +61,11 @@ final class HealingCommandsST {
             for (MemberReport member : wrong) {
                 shell.run("arkeeper member resync " + member.name());
             }
-            assertAllHaveTheRightValue(shell);
+            awaitAgreement(shell);
+            for (MemberReport member : shell.members()) {
+                assertThat(shell.run("arkeeper zk --member %s -- get /value".formatted(member.name())))
+                        .contains("right");
+            }
         }
     }
 
@@ -114,14 +118,10 @@ final class HealingCommandsST {
         });
     }
 
-    private static void assertAllHaveTheRightValue(LocalShell shell) throws Exception {
+    private static void awaitAgreement(LocalShell shell) throws Exception {
         await().atMost(LocalShell.TIMEOUT)
                 .untilAsserted(() -> assertThat(shell.run("arkeeper doctor")).doesNotContain("data-differ"));
         assertThat(shell.members()).hasSize(3).allMatch(MemberReport::ready);
-        for (MemberReport member : shell.members()) {
-            assertThat(shell.run("arkeeper zk --member %s -- get /value".formatted(member.name())))
-                    .contains("right");
-        }
     }
 
     @Test

@@ -35,7 +35,8 @@ public record ProvenDifference(SortedSet<MemberId> agreeing, long nanos) {
                 .map(agreeing -> new ProvenDifference(agreeing, nanos));
     }
 
-    public boolean holdsAt(long nowNanos) {
-        return nowNanos - nanos < VALID_FOR.toNanos();
+    /** @param config the present one, from which the agreeing voters may have been removed */
+    public boolean holdsAt(long nowNanos, EnsembleConfig config) {
+        return nowNanos - nanos < VALID_FOR.toNanos() && config.isQuorum(agreeing);
     }
 }

@@ -8,9 +8,7 @@ import io.arkeeper.core.json.Tree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -59,13 +57,17 @@ final class ProvenDifferenceTest {
     }
 
     @Test
-    void aProofThatNoComparisonRenewsExpires() {
-        ProvenDifference proof = new ProvenDifference(new TreeSet<>(Set.of(FIRST)), Long.MAX_VALUE);
+    void aProofEndsIfNoComparisonRenewsIt_orIfTheAgreeingVotersAreRemoved() {
+        List<String> trees = List.of("b1", "a1", "a1");
+        Members three = new Members(3, trees);
+        ProvenDifference proof = ProvenDifference.of(
+                        FIRST, three.comparison(FIRST).orElseThrow(), three.config(), Long.MAX_VALUE)
+                .orElseThrow();
+        long end = proof.nanos() + ProvenDifference.VALID_FOR.toNanos();
 
-        assertThat(proof.holdsAt(proof.nanos() + ProvenDifference.VALID_FOR.toNanos() - 1))
-                .isTrue();
-        assertThat(proof.holdsAt(proof.nanos() + ProvenDifference.VALID_FOR.toNanos()))
-                .isFalse();
+        assertThat(proof.holdsAt(end - 1, three.config())).isTrue();
+        assertThat(proof.holdsAt(end, three.config())).isFalse();
+        assertThat(proof.holdsAt(end - 1, new Members(1, trees).config())).isFalse();
     }
 
     @ParameterizedTest

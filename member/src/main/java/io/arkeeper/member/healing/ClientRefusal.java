@@ -33,8 +33,8 @@ final class ClientRefusal {
     }
 
     /** Call it regularly, also between terms. */
-    void expire(LiveDatabase live) {
-        set(proof.filter(last -> last.holdsAt(System.nanoTime())), live);
+    void expire(EnsembleConfig config, LiveDatabase live) {
+        set(proof.filter(last -> last.holdsAt(System.nanoTime(), config)), live);
     }
 
     private void set(Optional<ProvenDifference> next, LiveDatabase live) {

@@ -70,7 +70,7 @@ public final class TreeComparison implements AutoCloseable {
 
     private void turn() {
         Optional<LiveDatabase> live = database.get();
-        live.ifPresent(refusal::expire);
+        live.ifPresent(running -> context.status().get().config().ifPresent(config -> refusal.expire(config, running)));
         Optional<ServerView> view = context.status().get().server().filter(ServerView::serving);
         if (live.isEmpty() || view.isEmpty() || context.stop().isGiven()) {
             return;

@@ -3,14 +3,24 @@ package io.arkeeper.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * Starts a JVM beside a member or beside the command. Options in the environment are meant for the first JVM: a JMX port,
  * a debugger or an agent keeps the second from starting, and a heap size doubles the memory. The image's
  * {@code zkJava.sh} does the same for its scripts.
+ *
+ * <p>In the image, each such JVM starts through {@code fit-heap.sh}, which lowers its heap to what the container's memory
+ * limit leaves beside the member, or refuses it.
  */
 public final class SecondJvm {
+
+    /** The exit code if the container has no memory for the JVM. */
+    public static final int NO_MEMORY = 75;
+
+    private static final String ERROR = "error: ";
+    private static final String SHORTAGE = ERROR + "too little memory beside the member";
 
     private static final List<String> OPTIONS = List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS");
 
@@ -26,7 +36,7 @@ public final class SecondJvm {
         OPTIONS.forEach(variable -> command.addAll(List.of("-u", variable)));
         // Java decodes arguments by the locale, and extraEnv may set one that the image does not have
         command.add("LC_ALL=C.UTF-8");
-        // The first folder has the launcher for old seccomp profiles; images of 0.1.0 and on other bases lack it
+        // The first folder has the launcher, which calls fit-heap.sh; images of 0.1.0 lack it
         command.addAll(
                 List.of("PATH=/opt/arkeeper/bin:/opt/java/bin:/usr/bin:/bin", "java", "@/opt/arkeeper/client.args"));
         command.addAll(arguments);
@@ -51,6 +61,14 @@ public final class SecondJvm {
                         .replace("\n", "\\n")
                         .replace("\r", "\\r"))
                 .collect(Collectors.joining("\" \"", "\"", "\"\n"));
+    }
+
+    /** The message among a JVM's errors that names the limit it needs: it was refused, or its lowered heap was full. */
+    public static Optional<String> shortage(String errors) {
+        return errors.lines()
+                .filter(line -> line.startsWith(SHORTAGE))
+                .findFirst()
+                .map(line -> line.substring(ERROR.length()));
     }
 
     /** @param environment that of a {@link ProcessBuilder} */

@@ -81,7 +81,6 @@ final class DebianBase {
             add(tree, deb);
         }
         APPLETS.forEach(applet -> tree.link("usr/bin/" + applet, "busybox"));
-        JavaLaunchers.addTo(tree);
         tree.file(
                 "usr/share/arkeeper/packages",
                 Content.of(debs.stream().map(deb -> deb.record().line() + "\n").collect(Collectors.joining())));

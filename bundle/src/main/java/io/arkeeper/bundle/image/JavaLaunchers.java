@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Scripts that start Java's programs also under the seccomp profiles of old container runtimes. They need a shell and
- * util-linux's {@code enosys}, so only {@link DebianBase} has them.
+ * Scripts that start Java's programs within the memory beside the member, and also under the seccomp profiles of old
+ * container runtimes. The latter needs util-linux's {@code enosys}, which {@link DebianBase} has. On a base without a
+ * shell, a search of the PATH passes over them.
  */
 final class JavaLaunchers {
 
@@ -20,6 +21,7 @@ final class JavaLaunchers {
     static void addTo(FileTree tree) throws IOException {
         String folder = FOLDER.substring(1) + "/";
         tree.file(folder + "java", MemberDistribution.resource("bin/launcher.sh"), 0755);
+        tree.file(folder + "fit-heap.sh", MemberDistribution.resource("bin/fit-heap.sh"), 0755);
         TOOLS.forEach(tool -> tree.link(folder + tool, "java"));
     }
 }

@@ -1,5 +1,6 @@
 package io.arkeeper.bundle.image;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The member's layer: Arkeeper's jars, and the argument files that start a member or a client with them.
+ * The member's layer: Arkeeper's jars, and the scripts and argument files that start a member or a client with them.
  *
  * @param aot whether a layer with an AOT cache follows
  */
@@ -25,12 +26,12 @@ record MemberFiles(MemberDistribution distribution, boolean aot) {
             "-XX:+UseCompactObjectHeaders", // like the member, whose AOT cache it uses
             "-XX:TieredStopAtLevel=1",
             "-Xms16m",
-            "-Xmx128m",
+            "-Xmx128m", // fit-heap.sh repeats it
             "-XX:-UsePerfData",
             "--enable-native-access=ALL-UNNAMED",
             "-Dfile.encoding=UTF-8");
 
-    FileTree tree() {
+    FileTree tree() throws IOException {
         FileTree tree = new FileTree();
         String lib = HOME.substring(1) + "/lib/";
         for (Path jar : distribution.ownJars()) {
@@ -45,6 +46,7 @@ record MemberFiles(MemberDistribution distribution, boolean aot) {
         }
         tree.file(MEMBER_ARGUMENTS.substring(1), text(memberArguments()));
         tree.file(HOME.substring(1) + "/client.args", text(clientArguments()));
+        JavaLaunchers.addTo(tree);
         tree.directory("etc/arkeeper");
         return tree;
     }

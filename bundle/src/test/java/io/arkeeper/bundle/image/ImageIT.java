@@ -49,8 +49,6 @@ class ImageIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path MEMBER = Checkout.member();
     private static final Path CACHE = Checkout.imageCache();
-    // Docker and Kubernetes mount these, and ctr does not.
-    private static final String CGROUPS = "type=cgroup,src=cgroup,dst=/sys/fs/cgroup,options=ro";
 
     @TempDir
     static Path directory;
@@ -308,8 +306,11 @@ class ImageIT {
     @Test
     void withoutAnyConfigurationItServesAsOneContainer() throws Exception {
         try (LoneContainers containers = new LoneContainers(directory.resolve("c1"), image);
-                Container alone = containers.run("--memory-limit=" + (512 << 20), "--mount=" + CGROUPS)) {
+                Container alone = containers.run("--memory-limit=" + (512 << 20), LoneContainers.CGROUPS)) {
             assertThat(alone.awaitHealthy().exec("zkCli.sh create /foo bar")).contains("Created /foo");
+            assertThat(alone.exec("zkJava.sh -Xmx1g -XshowSettings:vm io.arkeeper.member.Main x 2>&1 || true"))
+                    .as("a heap that is lowered to what the member leaves")
+                    .containsPattern("Max. Heap Size: [0-9]{2}[.][0-9]+M");
             assertThat(alone.exec("jcmd 1 VM.flags")).contains("-XX:MaxHeapSize=" + (256 << 20));
             assertThat(alone.exec("netstat -ltn | awk '/LISTEN/ && !/127.0.0.1:/ {sub(/.*:/, \"\", $4); print $4}'")
                             .lines())

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the image's scripts pass on to Java, which is here a script that prints its arguments and environment. */
 final class ImageScriptsIT {
 
-    private static final Path SCRIPTS = Path.of("src/main/resources/io/arkeeper/bundle/image/bin");
+    static final Path SCRIPTS = Path.of("src/main/resources/io/arkeeper/bundle/image/bin");
     private static final Map<String, String> OPTIONS =
             Map.of("JDK_JAVA_OPTIONS", "-Da=1", "JAVA_TOOL_OPTIONS", "-Db=2", "_JAVA_OPTIONS", "-Dc=3");
 
@@ -73,8 +73,7 @@ final class ImageScriptsIT {
             """)
     void withoutTheChart_theLauncherPassesOnTheHeapOfOtherImages(String name, String value, String pod, String heap)
             throws IOException {
-        Path launcher = home.resolve("java");
-        executable(launcher, Files.readString(SCRIPTS.resolve("launcher.sh")).replace("/opt/java", home.toString()));
+        Path launcher = launcher();
         List<String> arguments = List.of("@/opt/arkeeper/member.args", "io.arkeeper.member.Main");
 
         String output = Tool.of(launcher.toString())
@@ -103,8 +102,7 @@ final class ImageScriptsIT {
             """)
     void theEntryPointRunsAProgram_andGivesOptionsAndClassesToJava(String command, String pod, String expected)
             throws IOException {
-        Path launcher = home.resolve("java");
-        executable(launcher, Files.readString(SCRIPTS.resolve("launcher.sh")).replace("/opt/java", home.toString()));
+        Path launcher = launcher();
 
         Tool.Result result = Tool.of(launcher.toString(), "@/opt/arkeeper/member.args")
                 .arguments(command.split(" ", -1))
@@ -114,6 +112,24 @@ final class ImageScriptsIT {
                 .run();
 
         assertThat(result.output().lines().limit(2)).anyMatch(line -> line.contains(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"@/opt/arkeeper/client.args, true", "-version, true", "@/opt/arkeeper/member.args, false"})
+    void theLauncherFitsEachHeapButTheMembers(String first, boolean fits) throws IOException {
+        executable(home.resolve("bin/fit-heap.sh"), "#!/bin/sh\necho fitted\nexec \"$@\"\n");
+
+        assertThat(Tool.of(launcher().toString(), first).ok()).startsWith(fits ? "fitted\n" + first : first);
+    }
+
+    private Path launcher() throws IOException {
+        Path launcher = home.resolve("java");
+        executable(
+                launcher,
+                Files.readString(SCRIPTS.resolve("launcher.sh"))
+                        .replace("/opt/java", home.toString())
+                        .replace("/opt/arkeeper/bin", home + "/bin"));
+        return launcher;
     }
 
     private List<String> run(String script, Map<String, String> variables) throws IOException {

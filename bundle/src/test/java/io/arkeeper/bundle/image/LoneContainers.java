@@ -22,6 +22,9 @@ final class LoneContainers implements AutoCloseable {
     /** The JMX exporter and a stock ZooKeeper, which the module's pom.xml names. */
     static final Path TEST_JARS = Checkout.root().resolve("bundle/target/test-jars");
 
+    /** Docker and Kubernetes mount these, and ctr does not. */
+    static final String CGROUPS = "--mount=type=cgroup,src=cgroup,dst=/sys/fs/cgroup,options=ro";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Path work;
@@ -112,6 +115,17 @@ final class LoneContainers implements AutoCloseable {
 
         String exec(String script) {
             return command(Stream.of("sh", "-c", script)).ok();
+        }
+
+        /** The option for another container that shares this one's network. */
+        String network() {
+            String task = ctr.arguments("tasks", "list")
+                    .ok()
+                    .lines()
+                    .filter(line -> line.startsWith(id))
+                    .findFirst()
+                    .orElseThrow();
+            return "--with-ns=network:/proc/%s/ns/net".formatted(task.split(" +", -1)[1]);
         }
 
         private Tool command(Stream<String> command) {

@@ -1,13 +1,15 @@
 package io.arkeeper.member.backup;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The heap that a replay may use beside the member. Beyond the container's limit, the kernel would kill the member. */
+/**
+ * The heap that a replay asks for: that of the member, as far as the node has memory. The container's limit is applied
+ * when the replay starts, see {@link io.arkeeper.core.SecondJvm}.
+ */
 public final class ReplayMemory {
 
     private static final long BESIDE_HEAPS = 384L << 20; // of both JVMs together
@@ -24,16 +26,13 @@ public final class ReplayMemory {
     static void requireRoom() throws IOException {
         if (spare() < BUFFERS) {
             throw new IOException(
-                    "the pod or its node has no memory for a replay beside the member; raise resources.limits.memory to twice the heap plus 512Mi, or set backup.verifyHours to 0");
+                    "the node has no memory for a replay beside the member; raise resources.requests.memory to twice the heap plus 512Mi, or set backup.verifyHours to 0");
         }
     }
 
     private static long spare() throws IOException {
-        long limit = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
-                .getTotalMemorySize();
         Matcher free =
                 Pattern.compile("MemAvailable:\\s*(\\d+) kB").matcher(Files.readString(Path.of("/proc/meminfo")));
-        long freeOnNode = free.find() ? Long.parseLong(free.group(1)) << 10 : limit;
-        return Math.min(limit - Runtime.getRuntime().maxMemory(), freeOnNode) - BESIDE_HEAPS;
+        return free.find() ? (Long.parseLong(free.group(1)) << 10) - BESIDE_HEAPS : Long.MAX_VALUE;
     }
 }

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.backup.ProgramLine;
+import io.arkeeper.core.io.FittedHeap;
 import io.arkeeper.member.config.BackupSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ final class VerificationProcess {
 
     void run() throws IOException {
         ReplayMemory.requireRoom();
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = new ArrayList<>(FittedHeap.java());
+        command.addAll(List.of(
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:-UsePerfData",
                 "-cp",
@@ -44,10 +44,12 @@ final class VerificationProcess {
                             ProgramLine.Kind.REQUEST,
                             JSON.std.asString(Map.of("task", "verify", "settings", settings.variables())))
                     .line());
+        } catch (IOException _) {
+            // it has ended already, and its output says why
         }
         try (BufferedReader lines = process.inputReader(UTF_8)) {
             ProgramLine outcome = lines.lines()
-                    .flatMap(line -> ProgramLine.parse(line).stream())
+                    .flatMap(line -> ProgramLine.parse(line).or(() -> shortage(line)).stream())
                     .filter(line -> line.kind() != ProgramLine.Kind.SAY)
                     .findFirst()
                     .orElse(new ProgramLine(
@@ -58,6 +60,11 @@ final class VerificationProcess {
                 throw new IOException(outcome.text());
             }
         }
+    }
+
+    private static Optional<ProgramLine> shortage(String line) {
+        return SecondJvm.shortage(line)
+                .map(text -> new ProgramLine(ProgramLine.Kind.FAILED, text + "; or set backup.verifyHours to 0"));
     }
 
     void cancel() {

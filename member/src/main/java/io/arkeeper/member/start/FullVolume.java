@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.Verdict;
 import io.arkeeper.core.disk.DiskSpace;
+import io.arkeeper.core.io.FittedHeap;
 import io.arkeeper.member.common.DiskFailures;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.MemberDisk;
@@ -14,7 +15,6 @@ import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.OldFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -103,8 +103,8 @@ final class FullVolume {
 
     /** It has a JVM of its own, because ZooKeeper's classes keep the settings with which they were first loaded. */
     private void compact() throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = new ArrayList<>(FittedHeap.java());
+        command.addAll(List.of(
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
@@ -129,9 +129,12 @@ final class FullVolume {
         SecondJvm.dropOptions(builder.environment());
         Process process = builder.start();
         try (BufferedReader lines = process.inputReader(UTF_8)) {
-            String last = lines.lines().reduce("its process was killed", (_, later) -> later);
+            String last = lines.lines()
+                    .reduce(
+                            "its process was killed",
+                            (kept, later) -> SecondJvm.shortage(kept).isPresent() ? kept : later);
             if (process.onExit().join().exitValue() != 0) {
-                throw new IOException(last);
+                throw new IOException(SecondJvm.shortage(last).orElse(last));
             }
         }
     }

@@ -27,7 +27,13 @@ case "${ARKEEPER_POD_NAME-}$*" in
         ;;
 esac
 
-if /usr/bin/grep -qs '^Seccomp:.2' /proc/self/status && /usr/bin/enosys -s clone3 -- /usr/bin/true 2>/dev/null; then
-    exec /usr/bin/enosys -s clone3 -s statx -- "/opt/java/bin/${0##*/}" "$@"
+# All but the member itself may start beside a member, and so must fit into the memory that it leaves.
+case ${1-} in
+    @/opt/arkeeper/member.args) set -- "/opt/java/bin/${0##*/}" "$@" ;;
+    *) set -- /opt/arkeeper/bin/fit-heap.sh "/opt/java/bin/${0##*/}" "$@" ;;
+esac
+
+if { /usr/bin/grep -q '^Seccomp:.2' /proc/self/status && /usr/bin/enosys -s clone3 -- /usr/bin/true; } 2>/dev/null; then
+    exec /usr/bin/enosys -s clone3 -s statx -- "$@"
 fi
-exec "/opt/java/bin/${0##*/}" "$@"
+exec "$@"

@@ -10,6 +10,6 @@ fi
 # Names and data are UTF-8, also where the pod names a locale that the image does not have.
 export LC_ALL=C.UTF-8
 
-# An image on another base has no /opt/arkeeper/bin.
+# The launcher in /opt/arkeeper/bin fits the heap into the memory beside the member.
 PATH=/opt/arkeeper/bin:${JAVA_HOME:-/opt/java}/bin:$PATH
 exec java @/opt/arkeeper/client.args "$@"

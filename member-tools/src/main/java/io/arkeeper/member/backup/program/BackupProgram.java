@@ -4,6 +4,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.backup.ProgramLine;
+import io.arkeeper.core.io.FittedHeap;
 import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.DamagedBackup;
 import java.io.IOException;
@@ -43,8 +44,12 @@ public final class BackupProgram {
         } catch (OutOfMemoryError e) {
             dialogue.send(
                     ProgramLine.Kind.FAILED,
-                    "the backup does not fit into the %s of heap that a replay gets beside the member; set heap as large as the data need, and give the pod memory for twice that"
-                            .formatted(new DataSize(Runtime.getRuntime().maxMemory())));
+                    "the backup does not fit into the %s of heap that a replay gets beside the member; %s"
+                            .formatted(
+                                    new DataSize(Runtime.getRuntime().maxMemory()),
+                                    FittedHeap.advice()
+                                            .orElse(
+                                                    "set heap as large as the data need, and give the pod memory for twice that")));
         } catch (RuntimeException e) {
             dialogue.send(
                     ProgramLine.Kind.FAILED,
@@ -64,8 +69,11 @@ public final class BackupProgram {
             }
         } catch (OutOfMemoryError e) {
             throw new IOException(
-                    "the subtree does not fit into the %s of heap that an %s gets beside the member; move it in parts, or give the pod more memory"
-                            .formatted(new DataSize(Runtime.getRuntime().maxMemory()), task),
+                    "the subtree does not fit into the %s of heap that an %s gets beside the member; move it in parts, or give the pod more memory%s"
+                            .formatted(
+                                    new DataSize(Runtime.getRuntime().maxMemory()),
+                                    task,
+                                    FittedHeap.advice().map(": "::concat).orElse("")),
                     e);
         }
         Archive archive = request.archive(dialogue);

@@ -21,8 +21,7 @@ import java.util.function.Supplier;
 /**
  * ZooKeeper's own client in a separate process with a line protocol, because this program does not include ZooKeeper.
  *
- * <p>Several of them can be started at once: each takes half a second until it is connected, and the first request
- * waits for that.
+ * <p>It takes half a second until it is connected, and the first request waits for that.
  */
 public final class ClientProcess implements AutoCloseable {
 
@@ -43,7 +42,7 @@ public final class ClientProcess implements AutoCloseable {
      *
      * @param requests its input
      * @param replies its output
-     * @param end says how it ended, with a leading comma; empty while it runs
+     * @param end says how it ended, with a leading comma; empty while it runs. It throws a failure that the user can fix.
      * @param close ends the process after it was sent {@code quit}
      */
     public ClientProcess(OutputStream requests, InputStream replies, Supplier<String> end, Runnable close) {

@@ -233,7 +233,17 @@ public final class KubernetesEnsemble implements Ensemble {
 
     private ClientProcess client(String pod, List<String> arguments) {
         PodProcess process = java(pod, arguments);
-        return new ClientProcess(process.input(), process.output(), () -> ", it ran in " + pod, process::close);
+        return new ClientProcess(process.input(), process.output(), () -> endOf(process, pod), () -> {
+            process.awaitEnd(); // the pod may have memory for only one client
+            process.close();
+        });
+    }
+
+    private static String endOf(PodProcess client, String pod) {
+        client.memoryShortage().ifPresent(shortage -> {
+            throw new CommandFailure(ExitCode.MEMBER_FAILED, "a client cannot run in %s: %s".formatted(pod, shortage));
+        });
+        return ", it ran in " + pod;
     }
 
     @Override

@@ -24,6 +24,7 @@ final class PodChannels extends InputStream {
     private final DataInputStream in;
     private final DataOutputStream out;
     private InputStream frame = InputStream.nullInputStream();
+    private int failure = 1;
 
     /** Accepts the handshake. */
     PodChannels(Map<String, String> headers, InputStream in, OutputStream out) throws IOException {
@@ -64,12 +65,17 @@ final class PodChannels extends InputStream {
         out.flush();
     }
 
+    /** Sets the exit code of a program that fails. */
+    void failWith(int code) {
+        failure = code;
+    }
+
     /** @param output of a program; empty if it fails */
     void exit(Optional<String> output) throws IOException {
         send(1, output.orElse("").getBytes(UTF_8));
         send(3, (output.isPresent() ? "{\"status\":\"Success\"}" : """
-                {"status":"Failure","reason":"NonZeroExitCode","details":{"causes":[{"reason":"ExitCode","message":"1"}]}}
-                """).getBytes(UTF_8));
+                {"status":"Failure","reason":"NonZeroExitCode","details":{"causes":[{"reason":"ExitCode","message":"%d"}]}}
+                """.formatted(failure)).getBytes(UTF_8));
         out.write(new byte[] {(byte) (0x80 | CLOSE), 0});
         out.flush();
         transferTo(OutputStream.nullOutputStream());

@@ -7,6 +7,7 @@ import io.arkeeper.cli.testing.StandInServer.Request;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.ControlToken;
 import io.arkeeper.core.EnsembleId;
+import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.AdoptionPhase;
@@ -36,6 +37,7 @@ public final class StandInMembers {
     private final Map<String, String> answers = new ConcurrentHashMap<>();
     private final Map<String, AdoptionPhase> phases = new ConcurrentHashMap<>();
     private volatile Optional<ControlToken> token = Optional.empty();
+    private volatile Optional<String> refusal = Optional.empty();
 
     StandInMembers(StandInCluster cluster) {
         this.cluster = cluster;
@@ -135,10 +137,20 @@ public final class StandInMembers {
                 .isPresent();
     }
 
+    /** From now on each JVM in a pod only prints this error, as if the pod had no memory for it. */
+    public void refuseJava(String error) {
+        refusal = Optional.of(error);
+    }
+
     /** The output of a script in an old server's pod, or the rest of that of a member's program; empty if it fails. */
     Optional<String> run(String pod, List<String> command, PodChannels channels) throws IOException {
         if (command.equals(List.of("cat", ControlToken.FILE_IN_POD))) {
             return token.map(ControlToken::text);
+        }
+        if (command.contains("java") && refusal.isPresent()) {
+            channels.send(2, refusal.get().getBytes(UTF_8));
+            channels.failWith(SecondJvm.NO_MEMORY);
+            return Optional.empty();
         }
         if (command.contains("java")) {
             StandInData.run(command, channels);

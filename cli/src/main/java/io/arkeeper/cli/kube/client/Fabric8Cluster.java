@@ -31,7 +31,6 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -271,22 +270,32 @@ public final class Fabric8Cluster implements Cluster {
 
     @Override
     public PodProcess exec(PodName pod, List<String> command) {
-        return new Execution(started(
-                pod, () -> container(pod).redirectingInput().redirectingOutput().exec(command.toArray(String[]::new))));
+        Execution.Errors written = new Execution.Errors();
+        ExitStatus status = new ExitStatus();
+        String[] arguments = command.toArray(String[]::new);
+        ExecWatch program = started(
+                pod,
+                () -> container(pod)
+                        .redirectingInput()
+                        .redirectingOutput()
+                        .writingError(written)
+                        .usingListener(status)
+                        .exec(arguments));
+        return new Execution(program, written, status.of(program));
     }
 
     @Override
     public OptionalInt run(PodName pod, List<String> command, Streams streams) throws InterruptedException {
-        try (ExecWatch program = started(pod, command, streams)) {
-            streams.input().ifPresent(input -> Pump.start("input-of-" + pod.name(), input, program.getInput()));
-            Integer code = program.exitCode().get();
-            return code == null || code < 0 ? OptionalInt.empty() : OptionalInt.of(code);
+        ExitStatus status = new ExitStatus();
+        try (ExecWatch program = started(pod, command, streams, status)) {
+            streams.input().ifPresent(input -> Pump.start("input-of-" + pod.name(), input, Execution.inputOf(program)));
+            return status.of(program).get();
         } catch (ExecutionException e) {
             return OptionalInt.empty();
         }
     }
 
-    private ExecWatch started(PodName pod, List<String> command, Streams streams) {
+    private ExecWatch started(PodName pod, List<String> command, Streams streams, ExitStatus status) {
         ContainerResource resource = container(pod);
         String[] arguments = command.toArray(String[]::new);
         return started(
@@ -295,9 +304,11 @@ public final class Fabric8Cluster implements Cluster {
                         ? resource.redirectingInput()
                                 .writingOutput(streams.output())
                                 .writingError(streams.error())
+                                .usingListener(status)
                                 .exec(arguments)
                         : resource.writingOutput(streams.output())
                                 .writingError(streams.error())
+                                .usingListener(status)
                                 .exec(arguments));
     }
 
@@ -340,38 +351,5 @@ public final class Fabric8Cluster implements Cluster {
         pods.close();
         client.close();
         relay.ifPresent(ApiRelay::close);
-    }
-
-    private record Execution(ExecWatch watch) implements PodProcess {
-
-        @Override
-        public OutputStream input() {
-            return watch.getInput();
-        }
-
-        @Override
-        public InputStream output() {
-            return watch.getOutput();
-        }
-
-        @Override
-        public OptionalInt exitCode(Duration timeout) throws InterruptedException {
-            try {
-                Integer code = watch.exitCode().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-                return code == null ? OptionalInt.empty() : OptionalInt.of(code);
-            } catch (ExecutionException | TimeoutException e) {
-                return OptionalInt.empty();
-            }
-        }
-
-        @Override
-        public boolean hasEnded() {
-            return watch.exitCode().isDone();
-        }
-
-        @Override
-        public void close() {
-            watch.close();
-        }
     }
 }

@@ -10,6 +10,7 @@ import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.LocalProcess;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.operation.Listener;
+import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.backup.BackupList;
 import io.arkeeper.core.backup.PathDifferences;
 import io.arkeeper.core.backup.ProgramLine;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -186,6 +188,7 @@ public final class BackupTasks {
                         program, reader().filter(MemberReport::isBefore040).isEmpty(), listener)) {
             Runnable begin = () -> {
                 if (program.hasEnded()) {
+                    requireMemory(program, work);
                     throw new CommandFailure(
                             ExitCode.MEMBER_FAILED,
                             endedEarly(work, "before it was allowed to write") + ". Nothing was changed");
@@ -196,11 +199,27 @@ public final class BackupTasks {
             if (arguments.containsKey("fingerprint")) { // an import that was confirmed
                 begin.run();
             }
-            return new ProgramConnection(program, files, listener, differences, begin).carryOut(request.toMap());
+            try {
+                return new ProgramConnection(program, files, listener, differences, begin).carryOut(request.toMap());
+            } catch (IOException e) {
+                requireMemory(program, work);
+                throw e;
+            }
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.MEMBER_FAILED,
                     endedEarly(work, e.getMessage()) + (writes.get() ? ". " + WritingProgram.HALF_WRITTEN : ""));
+        }
+    }
+
+    /** A program that was refused has changed nothing. One whose heap is full says so itself. */
+    private void requireMemory(PodProcess program, String work) {
+        Optional<String> shortage = program.memoryShortage();
+        if (shortage.isPresent() && program.awaitEnd().equals(OptionalInt.of(SecondJvm.NO_MEMORY))) {
+            throw new CommandFailure(
+                    ExitCode.MEMBER_FAILED,
+                    "the program that %s cannot start in %s: %s. Nothing was changed"
+                            .formatted(work, reader().orElseThrow().name(), shortage.get()));
         }
     }
 

@@ -59,13 +59,16 @@ public record Drill(Ensemble ensemble, Listener listener) {
         String first = others.isEmpty() ? leader.name() : others.getFirst();
         String second = others.isEmpty() ? first : others.getLast();
 
-        WriteGap gap;
-        try (ClientProcess writer = ensemble.clientOf(first);
-                ClientProcess reader = ensemble.clientOf(second);
-                ClientProcess background = ensemble.clientOfAll(first)) {
+        // One client at a time, because a pod may have memory for no more.
+        try (ClientProcess writer = ensemble.clientOf(first)) {
             keys.createParents(writer);
             create(writer, keys.key(), "bar", first);
+        }
+        try (ClientProcess reader = ensemble.clientOf(second)) {
             read(reader, keys.key(), "bar", second);
+        }
+        WriteGap gap;
+        try (ClientProcess background = ensemble.clientOfAll(first)) {
             gap = stopTheLeader(background, keys.writes(), leader, before);
         }
         deleteAll();

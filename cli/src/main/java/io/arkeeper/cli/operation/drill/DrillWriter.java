@@ -103,7 +103,9 @@ final class DrillWriter implements AutoCloseable {
                 // it has just ended; its last report counts
             }
             ended.add(new EndedClient(writing.keys(), lastReport));
+            writing.close(); // its pod may have memory for only one client
         });
+        current = Optional.empty();
         return ended.stream().map(EndedClient::gap).reduce(WriteGap.NOTHING, WriteGap::and);
     }
 

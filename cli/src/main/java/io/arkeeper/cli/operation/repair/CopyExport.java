@@ -49,7 +49,7 @@ public record CopyExport(Ensemble ensemble, Path folder) {
         try {
             prepareFolder();
             try (PodProcess program = ensemble.java(copy.pod(), arguments)) {
-                return receive(copy, new BufferedReader(new InputStreamReader(program.output(), UTF_8)));
+                return receive(copy, program);
             }
         } catch (IOException e) {
             throw new CommandFailure(
@@ -86,9 +86,10 @@ public record CopyExport(Ensemble ensemble, Path folder) {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
-    private Result receive(Copy copy, BufferedReader lines) throws IOException {
+    private Result receive(Copy copy, PodProcess program) throws IOException {
+        BufferedReader lines = new BufferedReader(new InputStreamReader(program.output(), UTF_8));
         String other = "no message";
-        for (String line = next(lines); line != null; line = next(lines)) {
+        for (String line = next(program, lines); line != null; line = next(program, lines)) {
             Optional<ExportLine> kind = ExportLine.of(line);
             if (kind.isEmpty()) {
                 other = line;
@@ -104,14 +105,14 @@ public record CopyExport(Ensemble ensemble, Path folder) {
                     throw new CommandFailure(ExitCode.NOT_VERIFIED, "%s; %s holds no backup".formatted(text, folder));
             }
         }
-        throw incomplete(other);
+        throw incomplete(program.memoryShortage().orElse(other));
     }
 
-    private String next(BufferedReader lines) {
+    private String next(PodProcess program, BufferedReader lines) {
         try {
             return lines.readLine();
         } catch (IOException e) {
-            throw incomplete(String.valueOf(e.getMessage()));
+            throw incomplete(program.memoryShortage().orElse(String.valueOf(e.getMessage())));
         }
     }
 

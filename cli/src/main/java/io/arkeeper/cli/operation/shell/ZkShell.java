@@ -6,6 +6,7 @@ import io.arkeeper.cli.ensemble.EnsembleState.MemberPod;
 import io.arkeeper.cli.ensemble.Streams;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.core.SecondJvm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,11 @@ public record ZkShell(Ensemble ensemble) {
             case 0 -> Outcome.DONE;
             case 2 -> Outcome.REFUSED;
             case 4 -> Outcome.NO_SESSION;
+            case SecondJvm.NO_MEMORY ->
+                throw new CommandFailure(
+                        ExitCode.MEMBER_FAILED,
+                        "zkCli cannot start in %s; raise its memory limit as the message above says"
+                                .formatted(pod.name()));
             default ->
                 throw new CommandFailure(
                         ExitCode.MEMBER_FAILED,

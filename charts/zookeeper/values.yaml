@@ -56,7 +56,8 @@ resources:
     # and their data if `ephemeral` is set.
     # ephemeral-storage: 100Mi
   # -- Limits for `cpu`, `memory` and `ephemeral-storage`; none by default. A memory limit must be more than `heap` and
-  # at least the request; the heap is limited without it. A CPU limit throttles heartbeats and elections: do not set one
+  # at least the request; the heap is limited without it. Programs in the pod, such as `zkCli.sh` and `export`, refuse to start
+  # if it leaves them no room beside the member. A CPU limit throttles heartbeats and elections: do not set one
   # unless you must.
   limits: {}
 

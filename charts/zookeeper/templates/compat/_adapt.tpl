@@ -89,6 +89,9 @@ preset, and the request grows to hold the heap. A `heap` other than the default 
 {{- $mebibytes := int64 (divf (include "zookeeper.quantityNumber" $most) 1048576) -}}
 {{- $heap = printf "%dm" (max 32 (div $mebibytes 2) (sub $mebibytes 1024)) -}}
 {{- end -}}
+{{- if and $limit .translation.isForeign (or $noHeap (ne $heap $values.heap)) -}}
+{{- $heap = include "zookeeper.adapt.roomForClient" (list . $heap) -}}
+{{- end -}}
 {{- include "zookeeper.adapt.set" (list . $values "heap" $heap "the heap must fit into the pod's memory") -}}
 {{- $request := $requests.memory -}}
 {{- if or (include "zookeeper.heapFills" (list $heap $request)) (and $noRequest $sources.heap (not $limit)) -}}
@@ -98,6 +101,37 @@ preset, and the request grows to hold the heap. A `heap` other than the default 
 {{- $request = $limit -}}
 {{- end -}}
 {{- include "zookeeper.adapt.set" (list . $requests "resources.requests.memory" $request (printf "room for a heap of %s and the JVM" $heap)) -}}
+{{- end -}}
+
+{{/*
+Lowers a heap that the chart has chosen, so that one client fits into the limit too. The znodes of a running release may
+need its heap, so this never goes below that, and changes nothing in a rendering that cannot see whether a release runs.
+Usage: {{ include "zookeeper.adapt.roomForClient" (list . HEAP) }}
+*/}}
+{{- define "zookeeper.adapt.roomForClient" -}}
+{{- $heap := last . -}}
+{{- $lower := include "zookeeper.heapBesideClient" (first .) -}}
+{{- if and $lower (include "zookeeper.isSmallerHeap" (list $lower $heap)) -}}
+{{- $running := include "zookeeper.runningSet" (first .) | fromJson -}}
+{{- range include "zookeeper.memberOf" (dig "spec" "template" dict $running) | fromJson | dig "args" list -}}
+{{- if and (regexMatch "^-Xmx[0-9]+[kKmMgG]$" .) (include "zookeeper.isSmallerHeap" (list $lower (trimPrefix "-Xmx" .))) -}}
+{{- $lower = trimPrefix "-Xmx" . -}}
+{{- end -}}
+{{- end -}}
+{{- if and (include "zookeeper.isSmallerHeap" (list $lower $heap)) (or $running (include "zookeeper.seesCluster" (first .))) -}}
+{{- $heap = $lower -}}
+{{- end -}}
+{{- end -}}
+{{- $heap -}}
+{{- end -}}
+
+{{/*
+(512m, 1G)→true, (1G, 1024m)→nothing.
+*/}}
+{{- define "zookeeper.isSmallerHeap" -}}
+{{- if lt (float64 (include "zookeeper.heapBytes" (first .))) (float64 (include "zookeeper.heapBytes" (last .))) -}}
+true
+{{- end -}}
 {{- end -}}
 
 {{/*

@@ -9,12 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A follower that catches up from the leader's log.
+ * A follower or an observer that catches up from the leader's log.
  *
  * <p>To reproduce the bug in plain ZooKeeper 3.10.0, stop a follower, begin a session and kill its client, and start the follower shortly
  * before that session would expire. {@code LearnerSessionTracker.commitSession} reports it as active, so it lives for another timeout.
@@ -31,18 +32,19 @@ final class CatchingUpIT {
                 .orElseThrow();
     }
 
-    @Test
-    void itRenewsNoSessionWhoseCreationItReplays(@TempDir Path root) throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itRenewsNoSessionWhoseCreationItReplays(boolean observes, @TempDir Path root) throws Exception {
         Superuser.install();
-        List<EmbeddedPeer> servers = EmbeddedPeer.startAll(root);
+        List<EmbeddedPeer> servers = observes ? EmbeddedPeer.startAllWithObserver(root) : EmbeddedPeer.startAll(root);
         try {
             EmbeddedPeer leader = EmbeddedPeer.leader(servers);
-            EmbeddedPeer behind = EmbeddedPeer.followers(servers).getFirst();
+            EmbeddedPeer behind = EmbeddedPeer.followers(servers).getLast();
             behind.session().close(); // a follower without any transaction would get a full copy
             behind.stop();
             try (SessionSocket silent = leader.session();
                     SessionSocket active =
-                            EmbeddedPeer.followers(servers).getLast().session()) {
+                            EmbeddedPeer.followers(servers).getFirst().session()) {
                 awaitRenewal(active, leader); // and so the other follower has reported the creation
                 long expiry = expiryOf(silent.id(), leader);
                 awaitRenewal(active, leader); // a renewal now gives a later expiry
@@ -51,6 +53,7 @@ final class CatchingUpIT {
                 await().atMost(Duration.ofSeconds(60)).until(behind::serves);
                 try (SessionSocket atReturned = behind.session()) {
                     atReturned.sync();
+                    awaitRenewal(atReturned, leader); // it has reported all that it has applied
                 }
 
                 assertThat(expiryOf(silent.id(), leader)).isEqualTo(expiry);

@@ -56,6 +56,11 @@ public final class EmbeddedPeer extends QuorumPeerMain {
         return startAll(root, "tickTime=15000\n");
     }
 
+    /** The same, of which the last one is an observer. */
+    static List<EmbeddedPeer> startAllWithObserver(Path root) throws Exception {
+        return startAll(root, "server.%d=%s:2888:3888:observer;%2$s:2181\n".formatted(SERVERS, address(SERVERS)));
+    }
+
     private static List<EmbeddedPeer> startAll(Path root, String furtherKeys) throws Exception {
         List<EmbeddedPeer> servers = IntStream.rangeClosed(1, SERVERS)
                 .mapToObj(id -> new EmbeddedPeer(root.resolve("" + id), id, furtherKeys))
@@ -97,7 +102,7 @@ public final class EmbeddedPeer extends QuorumPeerMain {
         Path zooCfg = Files.writeString(
                 data.resolve("zoo.cfg"),
                 "dataDir=%s\ntickTime=2000\ninitLimit=10\nsyncLimit=10\nadmin.enableServer=false\ndb.autocreate=true\n%s%s"
-                        .formatted(data, furtherKeys, serverLines()));
+                        .formatted(data, serverLines(), furtherKeys));
         PeerOptions options = TestPeers.options(new NoForeignEnsembles(), _ -> fencesAll);
         options.context().install();
         EmbeddedConfig config = new EmbeddedConfig(

@@ -90,17 +90,23 @@ public final class MajorityWatch implements AutoCloseable {
         }
         Optional<Duration> promise =
                 rules.detectsSilence() ? leaderRules.promise(fullHeap.getAsBoolean()) : Optional.empty();
-        sendToAll(heartbeat(promise), leader.getLearners());
-    }
-
-    private void askVoters() {
-        sendToAll(heartbeat(Optional.empty()), leader.getForwardingFollowers());
-    }
-
-    private void sendToAll(byte[] heartbeat, List<LearnerHandler> learners) {
-        learners.stream()
-                .filter(learner -> QuorumAccess.packetsFrom(learner) > 0) // counted from the end of its synchronization
+        byte[] heartbeat = heartbeat(promise);
+        leader.getLearners().stream()
+                .filter(MajorityWatch::isSynchronized)
                 .forEach(learner -> send(heartbeat, learner));
+    }
+
+    /** If too few take it, the next regular heartbeat serves. */
+    private void askVoters() {
+        long now = System.nanoTime();
+        byte[] probe = Heartbeat.probe(now);
+        leader.getForwardingFollowers().stream()
+                .filter(follower -> isSynchronized(follower) && link(follower).takesProbe(now))
+                .forEach(follower -> send(probe, follower));
+    }
+
+    private static boolean isSynchronized(LearnerHandler learner) {
+        return QuorumAccess.packetsFrom(learner) > 0; // counted from the end of its synchronization
     }
 
     private void send(byte[] heartbeat, LearnerHandler learner) {
@@ -122,7 +128,7 @@ public final class MajorityWatch implements AutoCloseable {
 
     /** The learner has read the heartbeat of this time. */
     public void repeated(LearnerHandler learner, long heartbeatNanos) {
-        link(learner).repeated();
+        link(learner).repeated(heartbeatNanos);
         leaderRules.onRepeated(System.nanoTime(), QuorumAccess.sid(learner), heartbeatNanos);
         syncs.advance();
     }

@@ -74,11 +74,6 @@ public final class LearnerTerm implements Term, AutoCloseable {
         watching.start();
     }
 
-    /** ZooKeeper reports each session as active whose creation it has replayed, however long ago its client has gone. */
-    public void forgetReplayedSessions() {
-        QuorumAccess.takeTouches(learner);
-    }
-
     /** The trial begins early in a silence, so that a healthy disk has answered before the limit. */
     private boolean mustLeaveAfter(int parts) {
         if (parts == 1) {
@@ -99,12 +94,15 @@ public final class LearnerTerm implements Term, AutoCloseable {
                     rules.peer().getCurrentEpoch(),
                     limit.orElseThrow().toMillis());
         }
-        renew();
+        renew(Heartbeat.isProbe(ping.getData()) ? Map.of() : takeActive());
+    }
+
+    private Map<Long, Integer> takeActive() {
+        return Map.copyOf(QuorumAccess.takeTouches(learner)); // a late touch may still change it
     }
 
     /** Tells the leader which sessions were active: with a {@link Renewal} if it takes those, or as ZooKeeper does. */
-    private void renew() throws IOException {
-        Map<Long, Integer> active = Map.copyOf(QuorumAccess.takeTouches(learner)); // a late touch may still change it
+    private void renew(Map<Long, Integer> active) throws IOException {
         Optional<Renewal> renewal = learnerRules.renewal(System.nanoTime(), active);
         if (renewal.isPresent()) {
             RequestRecord bytes = RequestRecord.fromBytes(renewal.get().bytes());
@@ -118,7 +116,7 @@ public final class LearnerTerm implements Term, AutoCloseable {
         if (learnerRules.needsStandIn(System.nanoTime(), input.silence())) {
             learnerRules.onStandInWriting(System.nanoTime());
             try {
-                renew();
+                renew(takeActive());
             } catch (IOException e) {
                 leave("cannot write to the leader (%s)".formatted(e.getMessage()));
             } finally {
@@ -185,6 +183,10 @@ public final class LearnerTerm implements Term, AutoCloseable {
 
     private void renewed(Renewal.Receipt receipt) {
         learnerRules.onReceipt(System.nanoTime(), receipt);
+        if (receipt.sessions().isEmpty()) {
+            held.leases().answerCovered();
+            return;
+        }
         held.leases().renew(connection -> {
             if (receipt.sessions().contains(connection.session())) {
                 connection.lease().touched(this, receipt.touchedNanos());

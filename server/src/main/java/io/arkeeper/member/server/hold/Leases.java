@@ -80,7 +80,13 @@ final class Leases {
     /** @param touch is given each connection, and notes what the leader has confirmed */
     void renew(Consumer<HoldableConnection> touch) {
         connected.forEach(touch);
-        waiting.keySet().forEach(touch.andThen(this::answerIfCovered));
+        waiting.keySet().forEach(touch);
+        answerCovered();
+    }
+
+    /** Answers the clients that have waited for their first lease. */
+    void answerCovered() {
+        waiting.keySet().forEach(this::answerIfCovered);
     }
 
     private void answerIfCovered(HoldableConnection connection) {

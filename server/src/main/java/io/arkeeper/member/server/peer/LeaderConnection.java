@@ -30,7 +30,7 @@ public final class LeaderConnection implements AutoCloseable {
     private final long leader;
     private final LeaderAddress address;
     private volatile Optional<LearnerTerm> term = Optional.empty();
-    private long sentUpTo; // the last transaction before UPTODATE
+    private volatile long sentUpTo; // the last transaction before UPTODATE
     private List<LearnerBacklog> backlogs = List.of(); // for heap and volume; of the thread that reads from the leader
 
     public LeaderConnection(QuorumPeer peer, PeerParts parts, SnapshotFromMemory snapshot) {
@@ -70,6 +70,11 @@ public final class LeaderConnection implements AutoCloseable {
         return parts.term().state() instanceof TermState.Synchronizing<?>;
     }
 
+    /** Whether the tree lacks a transaction that came with the synchronization. An observer applies those only when it serves. */
+    public boolean isReplaying() {
+        return QuorumAccess.database(peer).getDataTreeLastProcessedZxid() < sentUpTo;
+    }
+
     /** Called for each packet while the learner synchronizes, before it handles that. */
     public void synchronizing(QuorumPacket packet) throws IOException {
         if (QuorumAccess.bringsTransaction(packet) || QuorumAccess.activates(packet)) {
@@ -78,7 +83,6 @@ public final class LeaderConnection implements AutoCloseable {
             snapshot.beforeFullCopy();
         } else if (QuorumAccess.endsSync(packet)) {
             ((MemberDatabase) QuorumAccess.database(peer)).beginTerm(peer.getCurrentEpoch(), sentUpTo);
-            term.ifPresent(LearnerTerm::forgetReplayedSessions);
         }
     }
 

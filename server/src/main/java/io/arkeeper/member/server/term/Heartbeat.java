@@ -23,6 +23,8 @@ public record Heartbeat(Optional<Duration> stepsDownAfter, OptionalLong sentNano
     /** The limit, and a byte that stays 0: members of 0.2.0 would hold connections after a 1, without a receipt. */
     private static final int MIN_LENGTH = Long.BYTES + 1; // later versions may append fields
 
+    private static final int PROBE_FLAG = MIN_LENGTH + Long.BYTES + 1; // its index
+
     /**
      * At most this passes between heartbeats. What a member knows of the leader's majority is up to three periods old, and the
      * lease of the shortest session must outlast that.
@@ -45,6 +47,19 @@ public record Heartbeat(Optional<Duration> stepsDownAfter, OptionalLong sentNano
         OptionalLong sent = hasTime ? OptionalLong.of(bytes.getLong(MIN_LENGTH)) : OptionalLong.empty();
         int flag = MIN_LENGTH + Long.BYTES;
         return Optional.of(new Heartbeat(limit, sent, data.length > flag && data[flag] == 1));
+    }
+
+    /**
+     * A heartbeat that makes no promise, and is only to be repeated. It can come thousands of times a second, so its answer renews no
+     * sessions: each receipt for sessions costs a look at all connections. A member of 0.6.0 takes it for an ordinary one.
+     */
+    public static byte[] probe(long sentNanos) {
+        byte[] ordinary = new Heartbeat(Optional.empty(), OptionalLong.of(sentNanos), true).bytes();
+        return ByteBuffer.allocate(PROBE_FLAG + 1).put(ordinary).put((byte) 1).array();
+    }
+
+    public static boolean isProbe(byte @Nullable [] data) {
+        return data != null && data.length > PROBE_FLAG && data[PROBE_FLAG] == 1;
     }
 
     public byte[] bytes() {

@@ -1,5 +1,7 @@
 package io.arkeeper.member.server.term;
 
+import java.util.OptionalLong;
+
 /**
  * What a leader knows of one learner's connection: whether it has had a heartbeat, and whether it repeats heartbeats.
  *
@@ -13,6 +15,7 @@ public final class LearnerLink {
 
     private boolean greeted;
     private boolean repeats;
+    private OptionalLong probedNanos = OptionalLong.empty();
     private long packets;
     private int looks;
 
@@ -25,8 +28,20 @@ public final class LearnerLink {
         greeted = true;
     }
 
-    public synchronized void repeated() {
+    /** Whether it may get a probe of this time. It has one at a time, or the fastest follower would fill the queue of a slower one. */
+    public synchronized boolean takesProbe(long sentNanos) {
+        boolean takes = probedNanos.isEmpty();
+        if (takes) {
+            probedNanos = OptionalLong.of(sentNanos);
+        }
+        return takes;
+    }
+
+    public synchronized void repeated(long heartbeatNanos) {
         repeats = true;
+        if (probedNanos.isPresent() && heartbeatNanos - probedNanos.getAsLong() >= 0) {
+            probedNanos = OptionalLong.empty();
+        }
     }
 
     /**

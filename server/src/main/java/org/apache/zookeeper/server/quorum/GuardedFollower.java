@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -38,13 +39,14 @@ final class GuardedFollower extends RetryingFollower {
     private final LeaderConnection connection;
 
     GuardedFollower(GuardedPeer peer, FileTxnSnapLog files) throws IOException {
+        LeaderConnection connection = new LeaderConnection(peer, peer.parts, peer.snapshotFromMemory());
         super(
                 peer,
-                new Server(files, peer),
+                new Server(files, peer, connection::isReplaying),
                 TIMEOUT,
                 () -> QuorumAccess.connectedServers(peer)
                         .contains(peer.getCurrentVote().getId()));
-        connection = new LeaderConnection(peer, peer.parts, peer.snapshotFromMemory());
+        this.connection = connection;
     }
 
     @Override
@@ -122,10 +124,12 @@ final class GuardedFollower extends RetryingFollower {
     private static final class Server extends FollowerZooKeeperServer {
 
         private final ServerHooks hooks;
+        private final BooleanSupplier isReplaying;
         private final boolean isStock;
 
-        Server(FileTxnSnapLog files, GuardedPeer peer) throws IOException {
+        Server(FileTxnSnapLog files, GuardedPeer peer, BooleanSupplier isReplaying) throws IOException {
             super(files, peer, peer.getZkDb());
+            this.isReplaying = isReplaying;
             hooks = new ServerHooks(this, peer.parts);
             isStock = peer.parts.options().isStock();
         }
@@ -153,6 +157,11 @@ final class GuardedFollower extends RetryingFollower {
         @Override
         public void logRequest(Request request) {
             super.logRequest(MoveRequests.ofLeader(request));
+        }
+
+        @Override
+        public void createSessionTracker() {
+            sessionTracker = new ReplayingSessionTracker(this, isReplaying);
         }
 
         @Override

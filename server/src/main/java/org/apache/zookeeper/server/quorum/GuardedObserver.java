@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -26,8 +27,9 @@ final class GuardedObserver extends Observer {
     private final LeaderConnection connection;
 
     GuardedObserver(GuardedPeer peer, FileTxnSnapLog files) throws IOException {
-        super(peer, new Server(files, peer));
-        connection = new LeaderConnection(peer, peer.parts, peer.snapshotFromMemory());
+        LeaderConnection connection = new LeaderConnection(peer, peer.parts, peer.snapshotFromMemory());
+        super(peer, new Server(files, peer, connection::isReplaying));
+        this.connection = connection;
     }
 
     @Override
@@ -80,9 +82,11 @@ final class GuardedObserver extends Observer {
     private static final class Server extends ObserverZooKeeperServer {
 
         private final ServerHooks hooks;
+        private final BooleanSupplier isReplaying;
 
-        Server(FileTxnSnapLog files, GuardedPeer peer) throws IOException {
+        Server(FileTxnSnapLog files, GuardedPeer peer, BooleanSupplier isReplaying) throws IOException {
             super(files, peer, peer.getZkDb());
+            this.isReplaying = isReplaying;
             hooks = new ServerHooks(this, peer.parts);
         }
 
@@ -95,6 +99,11 @@ final class GuardedObserver extends Observer {
         @Override
         public void commitRequest(Request request) {
             super.commitRequest(MoveRequests.ofLeader(request));
+        }
+
+        @Override
+        public void createSessionTracker() {
+            sessionTracker = new ReplayingSessionTracker(this, isReplaying);
         }
 
         @Override

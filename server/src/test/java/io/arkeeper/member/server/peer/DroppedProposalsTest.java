@@ -133,6 +133,23 @@ final class DroppedProposalsTest {
         assertThat(files.getLastLoggedZxid()).isEqualTo(3);
     }
 
+    @Test
+    void noStartAndNoLearnerGetsTheProposalFromTheLog_afterACopyOfALaterEpoch() throws Exception {
+        saveAsIfBegunAt(3);
+        assertThatThrownBy(() -> database.truncateLog(2)).hasMessageContaining("full copy");
+
+        database.clear();
+        apply(1);
+        apply(2);
+        apply(OF_NEXT_EPOCH);
+        save(true);
+        write(OF_NEXT_EPOCH + 1);
+
+        restart();
+        assertThat(znodes()).containsExactly("1", "100000001", "100000002", "2");
+        assertThat(database.getProposalsFromTxnLog(2, 0)).isExhausted();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void theFullCopyRemovesTheProposalFromAllFiles(long snapshotBegan) throws Exception {

@@ -42,4 +42,13 @@ final class HeartbeatTest {
         assertThat(Heartbeat.period(Failover.silenceLimit(TICK, 5), Duration.ofSeconds(1)))
                 .hasMillis(125);
     }
+
+    @Test
+    void aProbeReadsAsAHeartbeatWithoutAPromise() {
+        Heartbeat ordinary = new Heartbeat(Optional.empty(), OptionalLong.of(-5), true);
+
+        assertThat(Heartbeat.read(Heartbeat.probe(-5))).contains(ordinary);
+        assertThat(Heartbeat.isProbe(Heartbeat.probe(-5))).isTrue();
+        assertThat(Heartbeat.isProbe(ordinary.bytes())).isFalse();
+    }
 }

@@ -21,8 +21,20 @@ final class LearnerLinkTest {
 
     @Test
     void neverForALearnerThatRepeatsHeartbeats() {
-        link.repeated();
+        link.repeated(0);
 
         assertThat(looks(1, 2, 3, 4)).containsOnly(false);
+    }
+
+    @Test
+    void itHasOneProbeAtATime() {
+        LearnerLink probed = new LearnerLink();
+        assertThat(probed.takesProbe(10)).isTrue();
+
+        probed.repeated(9);
+        assertThat(probed.takesProbe(11)).isFalse();
+
+        probed.repeated(10);
+        assertThat(probed.takesProbe(12)).isTrue();
     }
 }

@@ -403,8 +403,9 @@ purgeHours: 1
 # Other ZooKeeper settings
 # ---------------------------------------------------------------------------------------------------------------------
 
-# -- Other keys of zoo.cfg with their values, such as snapCount: 50000. The chart refuses keys that the member sets itself;
-# most of them have a value of their own here. A change restarts the members one at a time.
+# -- Other keys of zoo.cfg with their values, such as snapCount: 50000. The chart refuses numbers with which ZooKeeper cannot
+# run, and keys that the member sets itself; most of them have a value of their own here. A change restarts the
+# members one at a time.
 extraConfig: {}
 
 # -- Paths that the leader creates, for clients that use a chroot. Each entry has a path, such as /solr, and optionally an

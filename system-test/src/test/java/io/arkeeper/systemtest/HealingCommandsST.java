@@ -62,10 +62,37 @@ final class HealingCommandsST {
                 shell.run("arkeeper member resync " + member.name());
             }
             awaitAgreement(shell);
-            for (MemberReport member : shell.members()) {
-                assertThat(shell.run("arkeeper zk --member %s -- get /value".formatted(member.name())))
-                        .contains("right");
+            assertAllHaveTheRightValue(shell);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aRightMinorityThatWinsNoElectionIsKeptByAnImport() throws Exception {
+        try (LocalShell shell = new LocalShell(root)) {
+            Stopped stopped = stoppedWithValue(shell);
+            MemberReport right = stopped.members().getFirst();
+            for (MemberReport member : stopped.members().subList(1, 3)) {
+                VolumeFaults.changeValue(files(member), "/value", "wrong", 10);
             }
+            // Equal faults in two volumes would pass for an independent majority, which a wrong leader's copy does not.
+            shell.run(UP + "1 --set healing.enabled=false || true");
+            compareAsDoctorAdvises(shell, right, "right", "wrong");
+
+            shell.run("arkeeper export / --member %s --file right.gz; arkeeper import right.gz --yes"
+                    .formatted(right.name()));
+            assertThat(shell.run("arkeeper zk -- get /value")).contains("right");
+            shell.run("arkeeper member resync " + right.name());
+
+            awaitAgreement(shell);
+            assertAllHaveTheRightValue(shell);
+        }
+    }
+
+    private static void assertAllHaveTheRightValue(LocalShell shell) throws Exception {
+        for (MemberReport member : shell.members()) {
+            assertThat(shell.run("arkeeper zk --member %s -- get /value".formatted(member.name())))
+                    .contains("right");
         }
     }
 

@@ -87,6 +87,9 @@ final class DifferingAclIT {
             }
         }
         assertThat(report(differing).cause().map(Cause::label)).contains("data-differ");
+        assertThat(differing.get("/readyz").body())
+                .as("what fit-heap.sh looks for")
+                .contains("refuses clients");
         assertThat(report(differing).role()).isEqualTo(role);
         assertOnlyTheSuperuserIsServed(differing);
         await().atMost(DEADLINE).until(() -> healing(differing).waiting().isPresent());
@@ -106,6 +109,10 @@ final class DifferingAclIT {
         try (SessionSocket inPod = new SessionSocket(member.clients(), "127.0.0.1")) {
             assertClosed(() -> read(inPod));
         }
+        HttpRequest.Builder ofConsole = HttpRequest.newBuilder()
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{\"path\": \"/\", \"zxid\": \"0x1\"}"));
+        assertThat(member.control(ofConsole, "/data/znode").body()).contains("does not serve clients");
         assertThat(member.control(HttpRequest.newBuilder().POST(BodyPublishers.noBody()), "/write")
                         .statusCode())
                 .isEqualTo(200);

@@ -58,9 +58,13 @@ final class HealingCommandsST {
 
             compareAsDoctorAdvises(shell, right, "right", "wrong");
             awaitLeader(shell, right.name()::equals);
-            for (MemberReport member : wrong) {
-                shell.run("arkeeper member resync " + member.name());
-            }
+            await().atMost(LocalShell.TIMEOUT)
+                    .until(() ->
+                            shell.leader().filter(MemberReport::refusesClients).isPresent());
+            assertThat(shell.run("arkeeper member resync %s 2>&1"
+                            .formatted(wrong.getFirst().name())))
+                    .contains("differ from those of a quorum");
+            shell.run("arkeeper member resync " + wrong.getLast().name());
             awaitAgreement(shell);
             assertAllHaveTheRightValue(shell);
         }

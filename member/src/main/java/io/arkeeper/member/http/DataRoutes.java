@@ -1,6 +1,7 @@
 package io.arkeeper.member.http;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.Cause;
 import io.arkeeper.core.data.DataAnswer;
 import io.arkeeper.core.data.DataRequest;
 import io.arkeeper.core.json.FieldWriter;
@@ -39,7 +40,9 @@ final class DataRoutes implements AutoCloseable {
     DataRoutes(MemberParts member) {
         this.member = member;
         this.requestBytes = member.settings().zooCfg().limits().requestBytes();
-        Supplier<Optional<StoredTree>> tree = () -> member.server().flatMap(EmbeddedServer::tree);
+        Supplier<Optional<StoredTree>> tree = () -> member.server()
+                .filter(_ -> member.status().cause() != Cause.DATA_DIFFER)
+                .flatMap(EmbeddedServer::tree);
         UserSessions sessions = new UserSessions(new BindAddresses(member.settings()).clients(), member.superusers());
         this.sampler = new SubtreeSampler(tree, InstantSource.system());
         this.requests = new DataRequests(

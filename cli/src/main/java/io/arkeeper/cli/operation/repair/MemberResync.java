@@ -35,6 +35,13 @@ public record MemberResync(Ensemble ensemble, Duration timeout, Listener listene
                                 .filter(other -> other.participates() && other.id() != before.id())
                                 .flatMap(other -> other.load().stream())
                                 .findFirst());
+        ensemble.state()
+                .health()
+                .leader()
+                .filter(leader -> leader.refusesClients() && leader.id() != before.id())
+                .ifPresent(leader -> listener.warning(
+                        "%s gets the data of the leader %s, which differ from those of a quorum; `member copies` lists its own afterwards"
+                                .formatted(pod, leader.name())));
         HttpGet.Answer answer = ensemble.postControl(pod, Ensemble.controlPort(before), "/resync", "");
         if (!answer.isSuccess()) {
             throw new CommandFailure(

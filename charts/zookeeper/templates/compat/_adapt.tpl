@@ -105,7 +105,8 @@ preset, and the request grows to hold the heap. A `heap` other than the default 
 
 {{/*
 Lowers a heap that the chart has chosen, so that one client fits into the limit too. The znodes of a running release may
-need its heap, so this never goes below that, and changes nothing in a rendering that cannot see whether a release runs.
+need its heap, so this never goes below that, and changes nothing in a rendering that cannot see the StatefulSet of a
+release that may run.
 Usage: {{ include "zookeeper.adapt.roomForClient" (list . HEAP) }}
 */}}
 {{- define "zookeeper.adapt.roomForClient" -}}
@@ -118,7 +119,7 @@ Usage: {{ include "zookeeper.adapt.roomForClient" (list . HEAP) }}
 {{- $lower = trimPrefix "-Xmx" . -}}
 {{- end -}}
 {{- end -}}
-{{- if and (include "zookeeper.isSmallerHeap" (list $lower $heap)) (or $running (include "zookeeper.seesCluster" (first .))) -}}
+{{- if and (include "zookeeper.isSmallerHeap" (list $lower $heap)) (or $running (and (not (include "zookeeper.isUpgrade" (first .))) (include "zookeeper.seesCluster" (first .)))) -}}
 {{- $heap = $lower -}}
 {{- end -}}
 {{- end -}}

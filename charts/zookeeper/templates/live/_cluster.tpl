@@ -8,7 +8,7 @@ true
 {{- end -}}
 
 {{/*
-Only for checks: no object may depend on it.
+Only for checks, and for the heap of a release whose StatefulSet is missing: nothing else in an object may depend on it.
 */}}
 {{- define "zookeeper.isUpgrade" -}}
 {{- if .Release.IsUpgrade -}}

@@ -69,16 +69,16 @@ How the second quantity differs from the first, whatever their units. A quantity
 {{- end -}}
 
 {{/*
-The largest heap beside which one client fits into a memory limit: 384Mi→186m, 1200Mi→977m. The sizes are those of the
+The largest heap beside which one client fits into a memory limit: 384Mi→162m, 1200Mi→954m. The sizes are those of the
 image's fit-heap.sh: 96 MiB and a 32nd of the heap for the member, 16 MiB of page cache, and 80 MiB for the client.
-With TLS or a backup, the member takes 24 MiB more. The result is at least 48m, because a member needs 32 MiB of its heap
+With large znodes, TLS or a backup, the member takes up to 24 MiB more.
+The result is at least 48m, because a member needs 32 MiB of its heap
 without znodes, and empty if no client fits beside that.
 Usage: {{ include "zookeeper.heapBesideClient" . }}
 */}}
 {{- define "zookeeper.heapBesideClient" -}}
 {{- $mebibytes := int64 (divf (include "zookeeper.quantityNumber" .Values.resources.limits.memory) 1048576) -}}
-{{- $more := ternary 24 0 (or .Values.tls.enabled (ne (toString .Values.backup.target) "")) -}}
 {{- if ge $mebibytes 242 -}}
-{{- max 48 (div (mul (sub $mebibytes (add 192 $more)) 32) 33) -}}m
+{{- max 48 (div (mul (sub $mebibytes 216) 32) 33) -}}m
 {{- end -}}
 {{- end -}}

@@ -20,13 +20,12 @@ final class ChosenHeapTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             192Mi  |                        | 96m   | 96m
-            256Mi  |                        | 62m   | 128m
-            384Mi  | heapSize: 1024         | 186m  | 192m
+            256Mi  |                        | 48m   | 128m
+            384Mi  | heapSize: 1024         | 162m  | 192m
             512Mi  |                        | 256m  | 256m
-            1200Mi |                        | 977m  | 1024m
+            1200Mi |                        | 954m  | 1024m
             1200Mi | heapSize: 1024         | 1024m | 1024m
             1200Mi | heap: 1100m            | 1100m | 1100m
-            1200Mi | 'tls: {enabled: true}' | 954m  | 1024m
             4Gi    |                        | 2G    | 2G
             """)
     void aNewReleaseHasRoomForAClient_andARenderingWithoutAClusterKeepsItsHeap(
@@ -39,18 +38,27 @@ final class ChosenHeapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"256Mi, 128m", "300Mi, 128m", "330Mi, 133m", "512Mi, 256m", "250Mi, 125m"})
+    @CsvSource({"256Mi, 128m", "300Mi, 128m", "360Mi, 139m", "512Mi, 256m", "250Mi, 125m"})
     void aRunningReleaseLosesNoHeapForAClient(String limit, String heap) throws Exception {
         release.put(HELM.render(MYZK.with(values("256Mi"))).objects().get(SET), NOW);
 
         assertThat(heap(release.upgrade(values(limit), NOW))).isEqualTo(heap);
     }
 
+    /** Users delete it and keep the pods, for example to enlarge the volumes. */
+    @Test
+    void anUpgradeWithoutTheStatefulSetLowersNoHeap() throws Exception {
+        release.upgrade(values("256Mi"), NOW);
+        release.remove(SET);
+
+        assertThat(heap(release.upgrade(values("256Mi"), NOW))).isEqualTo("128m");
+    }
+
     @Test
     void theCommandPlansWithTheHeapThatHelmApplies() throws Exception {
         String facts = "global: {arkeeper: {cluster: {statefulSets: {}, openShift: false}}}";
 
-        assertThat(heap(HELM.render(MYZK.with(values("1200Mi") + facts)))).isEqualTo("977m");
+        assertThat(heap(HELM.render(MYZK.with(values("1200Mi") + facts)))).isEqualTo("954m");
     }
 
     private static String values(String limit) {

@@ -142,6 +142,17 @@ final class FitHeapIT {
     }
 
     @Test
+    void aMemberThatOnlyRefusesClients_keepsItsHeapAsAReadyOneDoes() throws IOException {
+        container(1200, 1024, 100);
+        memberAnswers(200);
+        int besideAReadyMember = heap(replay(1152));
+
+        executable("nc", "#!/bin/sh\necho 'HTTP/1.1 503 Status'; echo 'refuses clients, because its data differ'\n");
+
+        assertThat(heap(replay(1152))).isEqualTo(besideAReadyMember);
+    }
+
+    @Test
     void theHeapOfALoneContainerIsAShareOfItsLimit() throws IOException {
         container(1024, 1, 100);
         process(

@@ -89,8 +89,8 @@ final class TightMemoryIT {
     /** The heap is what the chart chooses for a new release with this limit. The log fills the page cache. */
     @Test
     void theChartsHeapLeavesRoomForOneClient_alsoIfSeveralStartTogether() throws Exception {
-        try (Container member = member(186, 384)) {
-            write(member, 700, 6);
+        try (Container member = member(162, 384)) {
+            write(member, 600, 7);
 
             assertThat(outcome(member, "zkCli.sh create /foo bar")).contains("Created /foo");
             assertThat(outcome(member, "zkJava.sh io.arkeeper.member.Main check"))

@@ -15,8 +15,12 @@ public final class FittedHeap {
     /** How the command for a member's own second JVM begins. Outside the image, it is only the member's Java. */
     public static List<String> java() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        boolean hasScript = Files.isExecutable(SCRIPT) && Files.isExecutable(Path.of("/bin/sh"));
-        return hasScript ? List.of(SCRIPT.toString(), java) : List.of(java);
+        return isAvailable() ? List.of(SCRIPT.toString(), java) : List.of(java);
+    }
+
+    /** False outside the image, and on a base without a shell. */
+    public static boolean isAvailable() {
+        return Files.isExecutable(SCRIPT) && Files.isExecutable(Path.of("/bin/sh"));
     }
 
     /** If this JVM's heap was lowered, the memory limit that its whole heap needs. */

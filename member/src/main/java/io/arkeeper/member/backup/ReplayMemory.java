@@ -1,6 +1,9 @@
 package io.arkeeper.member.backup;
 
+import com.sun.management.OperatingSystemMXBean;
+import io.arkeeper.core.io.FittedHeap;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -8,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * The heap that a replay asks for: that of the member, as far as the node has memory. The container's limit is applied
- * when the replay starts, see {@link io.arkeeper.core.SecondJvm}.
+ * when the replay starts, or here if {@link FittedHeap} cannot do that.
  */
 public final class ReplayMemory {
 
@@ -26,13 +29,20 @@ public final class ReplayMemory {
     static void requireRoom() throws IOException {
         if (spare() < BUFFERS) {
             throw new IOException(
-                    "the node has no memory for a replay beside the member; raise resources.requests.memory to twice the heap plus 512Mi, or set backup.verifyHours to 0");
+                    "the pod or its node has no memory for a replay beside the member; raise the memory request and limit to twice the heap plus 512Mi, or set backup.verifyHours to 0");
         }
     }
 
     private static long spare() throws IOException {
         Matcher free =
                 Pattern.compile("MemAvailable:\\s*(\\d+) kB").matcher(Files.readString(Path.of("/proc/meminfo")));
-        return free.find() ? (Long.parseLong(free.group(1)) << 10) - BESIDE_HEAPS : Long.MAX_VALUE;
+        long freeOnNode = free.find() ? Long.parseLong(free.group(1)) << 10 : Long.MAX_VALUE;
+        return Math.min(freeOnNode, FittedHeap.isAvailable() ? Long.MAX_VALUE : besideOwnHeap()) - BESIDE_HEAPS;
+    }
+
+    private static long besideOwnHeap() {
+        long limit =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        return limit - Runtime.getRuntime().maxMemory();
     }
 }

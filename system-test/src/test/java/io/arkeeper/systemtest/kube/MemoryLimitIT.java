@@ -28,7 +28,7 @@ final class MemoryLimitIT {
             assertThat(namespace.template(RELEASE, VALUES.formatted("256Mi"))).contains("-Xmx128m");
 
             namespace.install(RELEASE, VALUES.formatted("256Mi"));
-            assertThat(namespace.field(SET, HEAP)).isEqualTo("-Xmx62m");
+            assertThat(namespace.field(SET, HEAP)).isEqualTo("-Xmx48m");
             assertThat(namespace.zkCli(POD, "create", "/foo", "bar")).contains("Created /foo");
 
             namespace.upgrade(RELEASE, VALUES.formatted("256Mi"), "heapSize: 128");

@@ -120,10 +120,12 @@ read_processes() {
     done
 }
 
-# Only the member's own answer counts. The request has no wait, so the answer comes at once.
+# Only the member's own answer counts. The request has no wait, so the answer comes at once. A member that only refuses
+# clients still logs each write, and may lead.
 is_not_ready() {
     port=$(sed -n 's/^httpPort=//p' "${ARKEEPER_CONFIG:-/etc/arkeeper}/member.properties")
     case $(printf 'GET /readyz HTTP/1.0\r\n\r\n' | nc -w 2 127.0.0.1 "${port:-8080}") in
+    *"refuses clients"*) return 1 ;;
     HTTP/1.?" 503"*) ;;
     *) return 1 ;;
     esac

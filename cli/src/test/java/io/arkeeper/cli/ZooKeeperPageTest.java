@@ -93,14 +93,15 @@ final class ZooKeeperPageTest {
     void eachBugHasItsStepsBesideATest_orIsReportedInPrivate() throws IOException {
         List<List<String>> unclear = new ArrayList<>();
         for (Row row : rows) {
-            if (!row.bug().matches("no\\b.*|private\\b.*") && !(row.bug().equals("yes") && hasSteps(row))) {
+            if (!row.bug().matches("no\\b.*|private\\b.*|ZOOKEEPER-\\d+")
+                    && !(row.bug().equals("yes") && hasSteps(row))) {
                 unclear.add(row.classes());
             }
         }
 
         assertThat(unclear)
                 .as(
-                        "rows of %s whose last column is unclear; write 'no', 'private', or 'yes' and the steps in the"
+                        "rows of %s whose last column is unclear; write 'no', 'private', a ticket, or 'yes' and the steps in the"
                                 + " comment of the row's first test",
                         PAGE)
                 .isEmpty();

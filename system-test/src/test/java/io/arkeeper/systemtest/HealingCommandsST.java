@@ -59,8 +59,8 @@ final class HealingCommandsST {
             compareAsDoctorAdvises(shell, right, "right", "wrong");
             awaitLeader(shell, right.name()::equals);
             await().atMost(LocalShell.TIMEOUT)
-                    .until(() ->
-                            shell.leader().filter(MemberReport::refusesClients).isPresent());
+                    .until(() -> shell.members().stream()
+                            .anyMatch(member -> member.id() == right.id() && member.refusesClients()));
             assertThat(shell.run("arkeeper member resync %s 2>&1"
                             .formatted(wrong.getFirst().name())))
                     .contains("differ from those of a quorum");

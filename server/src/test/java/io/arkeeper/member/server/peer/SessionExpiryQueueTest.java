@@ -12,7 +12,12 @@ import org.apache.zookeeper.server.SessionTracker.SessionExpirer;
 import org.apache.zookeeper.server.quorum.LeaderSessionTracker;
 import org.junit.jupiter.api.Test;
 
-/** Many sessions are due in the same tick, and their clients return while the leader expires the first of them. */
+/**
+ * Many sessions are due in the same tick, and their clients return while the leader expires the first of them.
+ *
+ * <p>To reproduce the bug in plain ZooKeeper 3.10.0, let two sessions be due in one tick, and hold {@code SessionTrackerImpl} while it
+ * expires the first. {@code touchSession} then succeeds for the second, which is expired all the same.
+ */
 final class SessionExpiryQueueTest {
 
     private static final int TICK = 100;

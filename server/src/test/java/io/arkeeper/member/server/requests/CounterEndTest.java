@@ -25,7 +25,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each contender for a lock has a prefix of its own, as with Curator, so ZooKeeper sees no name twice. */
+/**
+ * Each contender for a lock has a prefix of its own, as with Curator, so ZooKeeper sees no name twice.
+ *
+ * <p>To reproduce the bug in plain ZooKeeper 3.10.0, load a snapshot in which a parent's counter is 2147483647, and create two sequential
+ * children with different prefixes. Both get that number, or the second a negative one if the first is still in flight.
+ */
 final class CounterEndTest {
 
     private static final int LAST = Integer.MAX_VALUE;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,7 @@ final class DamagedMemberST {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
+    @Tag("long")
     void recoverPassesALastWriteThatIsDamagedOnEveryMember(int servers) throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             shell.run("arkeeper up -d --timeout 300 --set heap=128M,servers=" + servers);

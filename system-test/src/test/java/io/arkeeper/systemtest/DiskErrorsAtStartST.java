@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -186,6 +187,7 @@ final class DiskErrorsAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aHalfCopiedLogHasNoVoteAfterADroppedResync_untilAQuorumHasTheData() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3, disk.values())) {
             String pod = ensemble.pod(0);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ final class HealingAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatIsDamagedAgainAndAgainStopsTrying() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3, SMALL_COPIES + "healing: {repairsPerWeek: 5}")) {
             String pod = ensemble.anyFollower();

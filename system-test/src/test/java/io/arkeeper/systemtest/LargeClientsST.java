@@ -213,6 +213,7 @@ final class LargeClientsST {
         }
 
         @Test
+        @Tag("long")
         void aTreeCacheWhoseWatchesTakeAFifthOfTheHeapIsComplete_andSeesEachUpdate() throws Exception {
             assertCachesFollow(start().getFirst(), List.of("/" + "c".repeat(8000)), 1600);
         }

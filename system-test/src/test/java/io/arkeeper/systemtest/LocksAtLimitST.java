@@ -19,6 +19,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreMutex;
 import org.apache.zookeeper.KeeperException.BadArgumentsException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -70,6 +71,7 @@ final class LocksAtLimitST {
     }
 
     @Test
+    @Tag("long")
     void aClientTakesLocksWithEverNewNames() throws Exception {
         try (CuratorFramework client = ensemble.client()) {
             for (int i = 0; i < namesBeyondTheReserve(); i++) {

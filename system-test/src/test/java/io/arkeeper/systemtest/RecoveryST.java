@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ final class RecoveryST {
     private Path root;
 
     @Test
+    @Tag("long")
     void oldLogsMakeWayForTheCopies() throws Exception {
         try (LocalShell shell = new LocalShell(root);
                 SmallVolumes small = new SmallVolumes("48m")) {

@@ -118,7 +118,6 @@ public final class ZooKeeperFields {
         static final VarHandle BOOTSTRAP = handle(NettyServerCnxnFactory.class, "bootstrap", ServerBootstrap.class);
     }
 
-    /** The only field that the member writes. */
     public static void setServer(ServerCnxn connection, ZooKeeperServer server) {
         set(SERVER, connection, server);
     }

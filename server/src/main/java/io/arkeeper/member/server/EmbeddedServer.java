@@ -28,9 +28,7 @@ import io.arkeeper.member.server.peer.PeerOptions;
 import io.arkeeper.member.server.process.PodCpus;
 import io.arkeeper.member.server.stats.SessionHoldings;
 import io.arkeeper.member.server.store.AccountedTree;
-import io.arkeeper.member.server.store.ServerFailures;
 import io.arkeeper.member.server.watch.CompactWatchManager;
-import io.arkeeper.member.storage.DamagedDatabase;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.DatabaseRewrite;
 import io.arkeeper.member.storage.NotApplied;
@@ -44,7 +42,6 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -76,15 +73,14 @@ public final class EmbeddedServer {
     private final GrowthLimits growth;
     private final Main main = new Main();
     private final Activity activity = new Activity(InstantSource.system(), this::holdings);
-    private final AtomicReference<Optional<String>> endedThread = new AtomicReference<>(Optional.empty());
+    private final FatalFailures failures;
     private volatile GuardedPeer peer;
     private volatile boolean stopped;
     private boolean hasPurged; // only the thread of the purge uses it
-    private volatile Optional<DamagedDatabase> damage = Optional.empty();
-    private volatile Optional<IOException> writeFailure = Optional.empty();
 
     public EmbeddedServer(ServerOptions options) {
         this.options = options;
+        this.failures = new FatalFailures(main, options.applyFailed());
         this.growth = new GrowthLimits(
                 options.context().heap().shares(),
                 options.maxStoredBytes(),
@@ -153,8 +149,8 @@ public final class EmbeddedServer {
             }
             activity.start();
             main.runFromConfig(config);
-            if (damage.isPresent()) {
-                throw damage.get();
+            if (failures.damage().isPresent()) {
+                throw failures.damage().get();
             }
         } catch (BindException e) {
             throw new MemberFailure(
@@ -262,16 +258,12 @@ public final class EmbeddedServer {
 
     /** Why a log or snapshot could not be written; the server then ends. */
     public Optional<IOException> writeFailure() {
-        return writeFailure;
+        return failures.writeFailure();
     }
 
     /** Present if a thread that the server needs has ended; the server then ends. */
     public Optional<MemberFailure> threadFailure() {
-        return endedThread
-                .get()
-                .map(thread -> new MemberFailure(
-                        MemberExit.UNEXPECTED,
-                        "restarts, because %s has ended; see the lines above for the reason".formatted(thread)));
+        return failures.threadFailure();
     }
 
     /** Ends {@link #run()} cleanly: clients are disconnected, the log is flushed. */
@@ -387,45 +379,23 @@ public final class EmbeddedServer {
         return servingLeader().map(leader -> ServerViews.ofLeader(peer, leader, asked));
     }
 
-    private final class Failures implements ServerFailures {
+    private final class Main extends QuorumPeerMain implements FatalFailures.Server {
 
-        /** Called by a thread that the shutdown waits for. */
         @Override
-        public void writeFailed(IOException failure) {
-            writeFailure = Optional.of(failure);
-            Thread.ofPlatform().daemon().name("end-after-failed-write").start(EmbeddedServer.this::shutdown);
+        public boolean hasStarted() {
+            return peer.getState() != Thread.State.NEW;
         }
 
         @Override
-        public void damageFound(DamagedDatabase found) {
-            if (peer.getState() != Thread.State.NEW && damage.isEmpty()) {
-                damage = Optional.of(found);
-                Thread.ofPlatform().daemon().name("end-after-damage").start(EmbeddedServer.this::shutdown);
-            }
+        public boolean isStopped() {
+            return stopped;
         }
 
-        /** The tree is intact, so the member stops cleanly, and can still save it if files are missing. */
         @Override
-        public void threadEnded(String thread) {
-            if (!stopped
-                    && writeFailure.isEmpty()
-                    && endedThread
-                            .getAndUpdate(first -> first.or(() -> Optional.of(thread)))
-                            .isEmpty()) {
-                Thread.ofPlatform().daemon().name("end-after-thread").start(EmbeddedServer.this::shutdown);
-            }
+        public void shutdown() {
+            EmbeddedServer.this.shutdown();
         }
 
-        /** Before the peer's thread starts, {@link #run()} ends with the failure. */
-        @Override
-        public void applyFailed(NotApplied failure) {
-            if (peer.getState() != Thread.State.NEW && writeFailure.isEmpty()) {
-                options.applyFailed().accept(failure);
-            }
-        }
-    }
-
-    private final class Main extends QuorumPeerMain {
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
             PeerOptions own = new PeerOptions(
@@ -439,8 +409,8 @@ public final class EmbeddedServer {
                     options.volume(),
                     options.isLogArchived(),
                     activity.inbox(),
-                    new Failures(),
-                    () -> stopped);
+                    failures,
+                    this::isStopped);
             peer = options.adoption().isPresent()
                     ? new AdoptingPeer(options.adoption().get(), own)
                     : new GuardedPeer(own);

@@ -124,7 +124,8 @@ final class HealingCommandsST {
                         .contains(
                                 "(%s)".formatted(alone.name()),
                                 "Any of them can be the wrong one",
-                                " leads, so a resync")
+                                " leads, so a resync",
+                                "stop the clients that write, export the right member again")
                         .contains(alone.name() + ": refuses clients"));
         shell.run(Pattern.compile("`(arkeeper export [^`]+)`")
                 .matcher(shell.run("arkeeper doctor"))

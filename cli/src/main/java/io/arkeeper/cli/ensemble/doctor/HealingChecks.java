@@ -69,8 +69,8 @@ public record HealingChecks(String release, Map<String, MemberReport> members) {
                         .formatted(comparison.comparedAt().orElseThrow(), groups, leader(), waiting),
                 ("run %s, and compare the files with `zdiff`; they have the ACLs too, and `arkeeper zk %s --member POD` reads any znode."
                                 + " Decide which group has what the applications wrote. If a wrong member leads, delete its pod until a right one does;"
-                                + " then run `arkeeper member resync POD %<s` for each wrong one. If no right member wins an election, import its file instead"
-                                + " (docs/repair.md#data-that-differ)")
+                                + " then run `arkeeper member resync POD %<s` for each wrong one. If no right member wins an election,"
+                                + " stop the clients that write, export the right member again, and import that file (docs/repair.md#data-that-differ)")
                         .formatted(exports, release));
     }
 

@@ -105,6 +105,10 @@ public final class SlowFsync {
         Files.writeString(delays.resolve(pod + ".hangs"), "");
     }
 
+    public boolean hangs(String pod) {
+        return Files.exists(delays.resolve(pod + ".hangs"));
+    }
+
     /** An {@code fsync} that has begun still takes its whole delay. */
     public void restore() throws IOException {
         try (Stream<Path> files = Files.list(delays)) {

@@ -78,7 +78,7 @@ public final class TestPods implements AutoCloseable {
     }
 
     /** @param restarts whether the pod starts again by itself, or waits for {@link #start(String)} */
-    void kill(String pod, boolean restarts) {
+    public void kill(String pod, boolean restarts) {
         status(pod).process().ifPresent(process -> {
             if (!restarts) {
                 pause(pod); // so that it never handles the SIGTERM of the stop

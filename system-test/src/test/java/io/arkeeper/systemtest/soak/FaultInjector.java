@@ -428,6 +428,9 @@ final class FaultInjector {
         int ordinal = ordinal(pod);
         String address = network.map(own -> own.address(ordinal, number))
                 .orElse("127.0.211.%d".formatted(20 + ordinal + 10 * number));
+        if (fsync.filter(disks -> disks.hangs(pod)).isPresent()) {
+            ensemble.pods().kill(pod, false); // as the kubelet would, after the whole grace period
+        }
         ensemble.stop(pod);
         ensemble.pods().move(pod, address);
         ensemble.pods().start(pod);

@@ -109,7 +109,7 @@ final class AdoptIT {
             namespace.kubectl("patch", OldChart.SET, "--type=merge", "-p", """
                     {"spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null},
                               "template": {"spec": {"nodeSelector": {"no": "node"}}}}}""");
-            namespace.kubectl("delete", "pod", "old-zookeeper-2", "--grace-period=1");
+            namespace.deletePods("old-zookeeper-2", "--grace-period=1");
             OldChart.awaitServing(namespace, 2);
             try (Writer writer = Writer.start(namespace, "old", "")) {
                 try (RunningProgram adopt = page.begin(block("live") + NO_WAIT).awaitTold("stopped old-zookeeper")) {
@@ -139,7 +139,7 @@ final class AdoptIT {
             try (RunningProgram adopt = page.begin(command).awaitTold("Waiting until all have stopped")) {
                 namespace.zkCli("old-zookeeper-0", "set", "/before", "last-write");
                 namespace.kubectl("delete", OldChart.SET, "--cascade=orphan");
-                namespace.kubectl("delete", "pods", "-l", "release=old", "--grace-period=1");
+                namespace.deletePods("-l", "release=old", "--grace-period=1");
 
                 assertThat(adopt.awaitEnd().exitCode()).as(adopt.told()).isZero();
             }

@@ -137,7 +137,7 @@ final class ChartIT {
                 assertThat(namespace.kubectl("logs", "coordination-0"))
                         .containsPattern("\\{\"audit\":true,.*\"/audited\"");
 
-                namespace.kubectl("delete", "pod", "coordination-0", "coordination-1", "coordination-2");
+                namespace.deletePods("coordination-0", "coordination-1", "coordination-2");
                 namespace.kubectl("rollout", "status", "statefulset/coordination", "--timeout=8m");
                 namespace.test("myzk");
 
@@ -187,7 +187,7 @@ final class ChartIT {
             assertThat(namespace.kubectl("get", "role,rolebinding,serviceaccount", "-o", "name"))
                     .doesNotContain("myzk");
 
-            namespace.kubectl("delete", "pod", "myzk-zookeeper-0");
+            namespace.deletePods("myzk-zookeeper-0");
             namespace.kubectl("rollout", "status", "statefulset/myzk-zookeeper", "--timeout=8m");
             assertThat(namespace.zkCli("myzk-zookeeper-0", "get", "/foo")).contains("bar");
         }
@@ -210,17 +210,18 @@ final class ChartIT {
             }
 
             Arkeeper arkeeper = new Arkeeper(namespace, "myzk");
-            namespace.kubectl("delete", "pod", "--now", pods.get(0), pods.get(1));
+            namespace.deletePods("--now", pods.get(0), pods.get(1));
             String partly = await().atMost(DEADLINE)
                     .pollInterval(POLL)
                     .until(() -> arkeeper.run("doctor").output(), said -> said.split("too many disks", -1).length > 3);
             assertThat(partly).doesNotContain("start empty", "safe");
-            namespace.kubectl("delete", "pod", "--now", pods.get(2));
+            namespace.deletePods("--now", pods.get(2));
             String lost = await().atMost(DEADLINE)
                     .pollInterval(POLL)
                     .until(() -> arkeeper.run("doctor").output(), said -> said.contains("all data are lost"));
 
-            cluster.kubectl(lost.replaceFirst("(?s).*at once with `kubectl ([^`]*)`.*", "$1")
+            namespace.deletePods(lost.replaceFirst(
+                            "(?s).*at once with `kubectl -n %s delete pod ([^`]*)`.*".formatted(namespace.name()), "$1")
                     .split("\\s+"));
             namespace.kubectl("rollout", "status", "statefulset/myzk-zookeeper", "--timeout=8m");
             assertThat(namespace.zkCli(pods.getFirst(), "ls", "/")).contains("[zookeeper]");

@@ -127,7 +127,7 @@ final class DeadNodeIT {
                         .filter(pod -> report(namespace, pod).contains("\"role\":\"leader\""))
                         .findFirst()
                         .orElseThrow();
-                namespace.kubectl("delete", "pod", leader); // the mark must not depend on the process that made it
+                namespace.deletePods(leader); // the mark must not depend on the process that made it
                 until(() -> !FaultsIT.isNodeReady(cluster, node)
                         && served(namespace).size() == 2);
                 Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);

@@ -29,7 +29,7 @@ final class HealingIT {
             }
 
             namespace.kubectl("exec", POD, "--", "sh", "-c", DAMAGE);
-            namespace.kubectl("delete", "pod", POD);
+            namespace.deletePods(POD);
 
             Arkeeper arkeeper = new Arkeeper(namespace, RELEASE);
             await().atMost(DEADLINE).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {

@@ -49,7 +49,7 @@ final class HeldUpgradeIT {
             assertThat(namespace.pods(RELEASE)).containsAllEntriesOf(serving);
 
             namespace.kubectl("delete", "pod", "repeller");
-            namespace.kubectl("delete", "pod", POD + 0); // the scheduler may take five minutes to try it again
+            namespace.deletePods(POD + 0); // the scheduler may take five minutes to try it again
             await().atMost(DEADLINE)
                     .until(() -> namespace.field(SET, ".status.readyReplicas").equals("3"));
             namespace.upgrade(RELEASE, SMALL, "logLevel: WARN");
@@ -80,6 +80,6 @@ final class HeldUpgradeIT {
                           labelSelector: {matchLabels: {statefulset.kubernetes.io/pod-name: %s}}
                 """.formatted(
                         namespace.field("pod/" + POD + 0, ".spec.nodeName"), POD + 0));
-        namespace.kubectl("delete", "pod", POD + 0);
+        namespace.deletePods(POD + 0);
     }
 }

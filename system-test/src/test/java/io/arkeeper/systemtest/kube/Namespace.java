@@ -1,12 +1,15 @@
 package io.arkeeper.systemtest.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.testing.Checkout;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A namespace with releases of the chart in it. */
 record Namespace(Cluster cluster, String name) implements AutoCloseable {
@@ -75,6 +78,28 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of("-n", name));
         command.addAll(List.of(arguments));
         return cluster.kubectl(command.toArray(String[]::new));
+    }
+
+    /**
+     * Deletes pods and waits until they are gone. The wait of kubectl itself can take a new pod of the same name for the
+     * old one, and then never ends: https://github.com/kubernetes/kubernetes/issues/135562
+     *
+     * @param selection names or a selector, and other options of {@code kubectl delete pods}
+     */
+    void deletePods(String... selection) {
+        List<String> command = new ArrayList<>(List.of("delete", "pods", "--wait=false", "-o=name"));
+        command.addAll(List.of(selection));
+        List<String> deleted = kubectl(command.toArray(String[]::new)).lines().toList();
+        await().atMost(Duration.ofMinutes(8))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> endingPods().noneMatch(deleted::contains));
+    }
+
+    private Stream<String> endingPods() {
+        return field("pods", ".items[?(@.metadata.deletionTimestamp)].metadata.name")
+                .replace(' ', '\n')
+                .lines()
+                .map(pod -> "pod/" + pod);
     }
 
     /** A field of an object, by its JSON path. */

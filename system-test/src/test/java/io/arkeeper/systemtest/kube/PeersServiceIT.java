@@ -38,7 +38,7 @@ final class PeersServiceIT {
                     "networkPolicy: {enabled: true, egress: true, metrics: [{podSelector: {matchLabels: {app: none}}}]}");
             assertFound(namespace);
 
-            namespace.kubectl("delete", "pods", "-l", "app.kubernetes.io/instance=" + RELEASE);
+            namespace.deletePods("-l", "app.kubernetes.io/instance=" + RELEASE);
             namespace.kubectl("rollout", "status", "statefulset/" + SET, "--timeout=3m");
             assertFound(namespace);
         }

@@ -89,7 +89,7 @@ final class PermissionsIT {
         if (namespace != null) {
             // The old servers would use their grace period of 30 minutes.
             namespace.kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
-            namespace.kubectl("delete", "pods", "--all", "--grace-period=1");
+            namespace.deletePods("--all", "--grace-period=1");
             namespace.close();
         }
     }
@@ -186,7 +186,7 @@ final class PermissionsIT {
                 {"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions":
                   [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["removed"]}]}]}}}}
                 """);
-        namespace.kubectl("delete", "pod", POD + 2);
+        namespace.deletePods(POD + 2);
         awaitDoctor("volume");
 
         assertThat(run("member replace", POD + 2, "--yes")).contains("votes again");
@@ -196,7 +196,7 @@ final class PermissionsIT {
     @Order(10)
     void recovering() {
         namespace.kubectl("delete", "pvc", "datadir-" + POD + 0, "datadir-" + POD + 1, "--wait=false");
-        namespace.kubectl("delete", "pod", POD + 0, POD + 1, "--grace-period=1");
+        namespace.deletePods(POD + 0, POD + 1, "--grace-period=1");
         awaitDoctor("arkeeper recover");
 
         assertThat(run("recover", "--yes")).contains("all members serve again");

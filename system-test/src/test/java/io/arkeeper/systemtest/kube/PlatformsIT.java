@@ -117,7 +117,7 @@ final class PlatformsIT {
             String stuck = SOFT + "nodeSelector: {example.com/pool: none}\n";
             namespace.install("zk", SMALL, SOFT);
             succeed(upgrade(namespace, stuck + ON_DELETE));
-            namespace.kubectl("delete", "pod", "zk-zookeeper-0");
+            namespace.deletePods("zk-zookeeper-0");
             succeed(upgrade(namespace, SOFT + ON_DELETE));
             until(() -> namespace.field(SET, ".status.readyReplicas").equals("2")
                     && namespace
@@ -143,7 +143,7 @@ final class PlatformsIT {
             }
 
             succeed(upgrade(namespace, SOFT + "logLevel: WARN\n" + ON_DELETE));
-            namespace.kubectl("delete", "pod", "zk-zookeeper-0");
+            namespace.deletePods("zk-zookeeper-0");
             awaitReady(namespace, 3);
             assertThat(namespace.pods("zk")).containsEntry("zk-zookeeper-2", last);
             succeed(upgrade(namespace, SOFT + "logLevel: WARN"));

@@ -36,6 +36,7 @@ final class QuickStartIT {
     private static final String REGISTRY = "registry.example.com";
     private static final String DELETE_ONE = "kubectl delete pod myzk-zookeeper-";
     private static final String END_WATCH = "kubectl delete pod modes --now";
+    private static final String RUNNING = ".items[?(@.status.phase==\"Running\")].metadata.uid";
     private static final String LEADER = "Mode: leader";
     private static final String FOLLOWER = "Mode: follower";
     private static final Pattern MODE = Pattern.compile("(?m)^(zk-\\d) ?(.*)\n");
@@ -95,12 +96,12 @@ final class QuickStartIT {
             try {
                 String leader = awaitOneLeader(modes);
                 assertThat(PAGE.text()).contains("`" + DELETE_ONE + "2`");
-                type(DELETE_ONE + leader.substring("zk-".length()));
+                deletePods(namespace, DELETE_ONE + leader.substring("zk-".length()), 1);
                 await().atMost(TIMEOUT).until(() -> !awaitOneLeader(modes).equals(leader));
-                Map<String, String> before = namespace.pods("myzk");
 
-                assertThat(type(PAGE.script("delete")).lines()).contains("bar");
-                assertThat(namespace.pods("myzk").values()).hasSize(3).doesNotContainAnyElementsOf(before.values());
+                String[] deleteAndRead = PAGE.script("delete").split("\n", 2);
+                deletePods(namespace, deleteAndRead[0], 3);
+                assertThat(type(deleteAndRead[1]).lines()).contains("bar");
                 awaitOneLeader(modes);
 
                 assertThat(PAGE.text()).contains("`" + END_WATCH + "`");
@@ -230,6 +231,27 @@ final class QuickStartIT {
         });
         modes.values().removeIf(FOLLOWER::equals);
         return modes.keySet().iterator().next();
+    }
+
+    /** Types the command, and ends it as the page says if it still waits when the new pods run. */
+    private void deletePods(Namespace namespace, String command, int count) throws Exception {
+        List<String> before =
+                List.of(namespace.field("pods", ".items[*].metadata.uid").split(" "));
+        Process kubectl = terminal.arguments("exec " + command)
+                .builder()
+                .redirectOutput(directory.resolve("deleted").toFile())
+                .start();
+        try {
+            await().atMost(TIMEOUT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .failFast(command, () -> !kubectl.isAlive() && kubectl.exitValue() != 0)
+                    .untilAsserted(
+                            () -> assertThat(namespace.field("pods", RUNNING).split(" "))
+                                    .filteredOn(uid -> !uid.isEmpty() && !before.contains(uid))
+                                    .hasSize(count));
+        } finally {
+            kubectl.destroy();
+        }
     }
 
     private String type(String commands) {

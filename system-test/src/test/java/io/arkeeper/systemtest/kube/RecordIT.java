@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.jr.ob.JSON;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
@@ -135,7 +134,7 @@ final class RecordIT {
             String volume = namespace.field(claim, ".spec.volumeName");
 
             namespace.kubectl("delete", claim, "--wait=false");
-            namespace.kubectl("delete", "pod", first);
+            namespace.deletePods(first);
 
             assertAllHave(namespace, "[written, zookeeper]");
             assertThat(namespace.field(claim, ".spec.volumeName")).isNotEqualTo(volume);
@@ -200,8 +199,7 @@ final class RecordIT {
     }
 
     private static void stop(Namespace namespace, List<String> pods) {
-        namespace.kubectl(
-                Stream.concat(Stream.of("delete", "pods"), pods.stream()).toArray(String[]::new));
+        namespace.deletePods(pods.toArray(String[]::new));
     }
 
     /** Runs a script on the volume of each held pod, and then its member. */

@@ -82,7 +82,7 @@ final class RefusedChangesIT {
 
             namespace.kubectl("create", "quota", "none", "--hard=pods=0");
             namespace.kubectl("wait", "--for=jsonpath={.status.hard.pods}=0", "quota/none");
-            namespace.kubectl("delete", "pods", "--all", "--now");
+            namespace.deletePods("--all", "--now");
             check("pods deleted", namespace);
         }
     }

@@ -91,7 +91,7 @@ final class WrongValuesIT {
         String authority = namespace.field("secret/myzk-zookeeper-tls-ca", ".data");
         AgedCertificates.endAt(
                 namespace, Instant.now().plus(Duration.ofDays(365).plusHours(8)));
-        namespace.kubectl("delete", "pod", "myzk-zookeeper-0");
+        namespace.deletePods("myzk-zookeeper-0");
         awaitDiagnosis("its log's last line names the setting");
         await().atMost(Duration.ofMinutes(1))
                 .until(() ->

@@ -37,7 +37,7 @@ final class KeyFiles {
         try {
             return TextFile.read(file);
         } catch (BundleFailure e) {
-            throw BundleFailure.badInput("%s is not a key file; give one made by 'bundle keygen'".formatted(file), e);
+            throw BundleFailure.badInput(e.getMessage() + ", or give a key file made by 'bundle keygen'", e);
         }
     }
 }

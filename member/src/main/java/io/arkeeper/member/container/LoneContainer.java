@@ -3,7 +3,6 @@ package io.arkeeper.member.container;
 import io.arkeeper.core.ControlToken;
 import io.arkeeper.core.InvalidSettings;
 import io.arkeeper.core.Ports;
-import io.arkeeper.core.io.TextEncoding;
 import io.arkeeper.member.common.DiskFailures;
 import io.arkeeper.member.common.Loopback;
 import io.arkeeper.member.config.MemberSettings;
@@ -16,7 +15,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.lang.management.ManagementFactory;
 import java.net.ServerSocket;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +38,7 @@ public final class LoneContainer {
     private static final Logger LOG = LoggerFactory.getLogger(LoneContainer.class);
     private static final String DATA = "ARKEEPER_DATA";
     private static final String TXN_LOG = "ARKEEPER_TXN_LOG";
+    private static final String BYTE_ORDER_MARK = "^\\xEF\\xBB\\xBF"; // of UTF-8; it would become part of the first key
 
     private final Map<String, String> environment;
     private final Path root;
@@ -108,7 +107,13 @@ public final class LoneContainer {
             }
             Properties keys = new Properties();
             try {
-                keys.load(new StringReader(configText(Files.readAllBytes(file))));
+                // Latin-1, as for ZooKeeper, so comments may have any encoding.
+                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                if (text.contains("\0")) {
+                    problems.add("%s has zero bytes, as UTF-16 has; save it as UTF-8".formatted(file));
+                    continue;
+                }
+                keys.load(new StringReader(text.replaceFirst(BYTE_ORDER_MARK, "")));
             } catch (IOException | IllegalArgumentException e) {
                 problems.add("%s cannot be read (%s); make it readable, or remove its mount".formatted(file, e));
             }
@@ -116,13 +121,6 @@ public final class LoneContainer {
                     .forEach(key -> all.add(ImageSetting.ofKey(file.toString(), key, keys.getProperty(key))));
         }
         return all;
-    }
-
-    /** Without a byte-order mark. All but UTF-16 is Latin-1, as for ZooKeeper, so comments may have any encoding. */
-    private static String configText(byte[] bytes) {
-        Charset charset = TextEncoding.of(bytes);
-        return new String(bytes, charset.equals(StandardCharsets.UTF_8) ? StandardCharsets.ISO_8859_1 : charset)
-                .replaceFirst("^(\\x{FEFF}|\\xEF\\xBB\\xBF)", "");
     }
 
     /** No client needs these ports, and the container may share its network with other programs. */

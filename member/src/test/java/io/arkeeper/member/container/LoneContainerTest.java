@@ -172,12 +172,23 @@ final class LoneContainerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false", "GBK,false"})
+    @CsvSource({"UTF-8,true", "UTF-8,false", "GBK,false"})
     void aZooCfgFromWindowsKeepsItsKeys(Charset charset, boolean marked) throws IOException {
         Path file = Files.createDirectory(root.resolve("conf")).resolve("zoo.cfg");
         Files.writeString(file, (marked ? "\uFEFF" : "") + "clientPort=2182\r\n# 端口\r\n", charset);
 
         assertThat(prepare(null, null, null).topology().ports().client()).isEqualTo(2182);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false"})
+    void aZooCfgInUtf16IsRefusedWithTheCause(Charset charset, boolean marked) throws IOException {
+        Path file = Files.createDirectory(root.resolve("conf")).resolve("zoo.cfg");
+        Files.writeString(file, (marked ? "\uFEFF" : "") + "clientPort=2182\r\n", charset);
+
+        assertThatExceptionOfType(InvalidSettings.class)
+                .isThrownBy(() -> prepare(null, null, null))
+                .withMessage("%s has zero bytes, as UTF-16 has; save it as UTF-8", file);
     }
 
     @Test

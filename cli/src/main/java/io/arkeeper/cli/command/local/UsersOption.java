@@ -1,13 +1,12 @@
 package io.arkeeper.cli.command.local;
 
+import io.arkeeper.bundle.TextFile;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.up.LocalSecret;
 import io.arkeeper.core.InvalidSettings;
 import io.arkeeper.core.auth.Passwords;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,8 +61,6 @@ public final class UsersOption {
             }
         } catch (NoSuchFileException e) {
             problems.add("there is no file %s; check the path given with --users".formatted(file));
-        } catch (CharacterCodingException e) {
-            problems.add("%s is not UTF-8 text; save it as UTF-8".formatted(file));
         } catch (IOException e) {
             problems.add("%s cannot be read (%s); check the path given with --users".formatted(file, e));
         } catch (InvalidSettings e) {
@@ -75,9 +72,8 @@ public final class UsersOption {
     /** Skips what {@code kubectl} skips: blank lines, comments, white space before a name, and a byte order mark. */
     private Map<String, String> parse(Path file, List<String> problems) throws IOException {
         Map<String, String> users = new TreeMap<>();
-        String text = Files.readString(file).replaceFirst("^\\uFEFF", "");
         int number = 0;
-        for (String each : text.lines().toList()) {
+        for (String each : TextFile.read(file).lines().toList()) {
             number++;
             String line = each.stripLeading();
             if (line.isEmpty() || line.startsWith("#")) {

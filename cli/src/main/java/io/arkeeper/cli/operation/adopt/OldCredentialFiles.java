@@ -1,7 +1,6 @@
 package io.arkeeper.cli.operation.adopt;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.arkeeper.bundle.TextFile;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;
@@ -96,14 +95,18 @@ public final class OldCredentialFiles {
     }
 
     private String text(String key) {
-        return new String(file(key), UTF_8).replaceFirst("^\\uFEFF", "");
+        return TextFile.decode(path(key), file(key));
     }
 
-    private byte[] file(String key) {
-        String path = settings.text(key)
+    private String path(String key) {
+        return settings.text(key)
                 .orElseThrow(() -> new InvalidSetting(
                         "the old servers use TLS or SASL between them, and their settings lack %s; add it"
                                 .formatted(key)));
+    }
+
+    private byte[] file(String key) {
+        String path = path(key);
         try {
             byte[] bytes = source.read(path);
             if (bytes.length > LONGEST) {

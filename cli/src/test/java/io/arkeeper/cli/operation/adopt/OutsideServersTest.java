@@ -37,12 +37,22 @@ final class OutsideServersTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void findsTheLoginOfLearners(String encoding) throws IOException {
         Files.writeString(root.resolve("jaas.conf"), """
-                Client { a.Module required username="client" password="other"; };
+                \uFEFFClient { a.Module required username="client" password="other"; };
                 // QuorumLearner { a.Module required username="former" password="other"; };
                 QuorumLearner { a.Module required username=peer_1 password="密码 }; //"; };
-                """);
+                """, Charset.forName(encoding));
         assertThat(order("\uFEFF" + SASL, encoding).credentials().login())
                 .contains(new OldCredentials.Login("peer_1", "密码 }; //"));
+    }
+
+    @Test
+    void aPasswordInAnotherEncodingIsNotMisread() throws IOException {
+        Files.writeString(
+                root.resolve("jaas.conf"),
+                "QuorumLearner { a.Module required username=peer password=\"Zürich\"; };",
+                Charset.forName("windows-1252"));
+
+        assertThatThrownBy(() -> order(SASL, "UTF-8")).hasMessageContaining("jaas.conf is not UTF-8 text");
     }
 
     @Test

@@ -52,6 +52,7 @@ public final class SampleTrees {
             create(clients.getFirst(), "/dubbo/com.example.platform." + service + "/providers", new byte[0]);
         }
         create(clients.getFirst(), "/dubbo/config/dubbo/dubbo.properties", "# 支付网关的超时\ndubbo.provider.timeout=3000\n".getBytes(Charset.forName("GBK")));
+        create(clients.getFirst(), "/dubbo/config/dubbo/site.properties", "city=Zürich\n".getBytes(Charset.forName("ISO-8859-1")));
     }
 
     private static void kafka(ZooKeeper client) throws Exception {

@@ -4,7 +4,7 @@ import { asHex, asJson } from './bytes.js';
 import { size, spelled } from './format.js';
 import { t } from './language.js';
 import { Choice, Empty, Notice } from './parts.js';
-import { MOST_UNPACKED, unescaped, useReadable } from './readable.js';
+import { ENCODINGS, MOST_UNPACKED, unescaped, useEncoding, useReadable } from './readable.js';
 
 const MOST_COLOURED = 20_000; // tokens
 const MOST_COMPARED = 4_000_000; // pairs of lines
@@ -21,11 +21,18 @@ function Shown({ kind, readable: { stored, bytes, text }, json }) {
     return html`<pre id="content" class="content ${kind}" tabindex="0">${useMemo(views[kind], [kind, stored])}</pre>`;
 }
 
+const EncodingChoice = ({ encoding, choose }) => html`
+    <select class="encoding" aria-label=${t('Encoding')} value=${encoding} onChange=${(event) => choose(event.target.value)}>
+        <option value="utf-8">${t('Not UTF-8: choose an encoding')}</option>
+        ${ENCODINGS.map(([value, name]) => html`<option value=${value}>${name}</option>`)}
+    </select>`;
+
 /** `none` stands for data without a byte. */
 export function Content({ data, none, actions }) {
     const [wanted, setWanted] = useState();
-    const readable = useReadable(data);
-    const { text, packing, isGbk, isCut, isDamaged, bytes } = readable ?? {};
+    const choice = useEncoding();
+    const readable = useReadable(data, choice.encoding);
+    const { text, packing, needsEncoding, isCut, isDamaged, bytes } = readable ?? {};
     const json = useMemo(() => text && asJson(text), [text]);
     const choices = [json && ['json', 'JSON'], text != null ? ['text', t('Text')] : packing && ['unpacked', t('Unpacked')], ['hex', t('Stored bytes')]].filter(Boolean);
     const [shown] = choices.find(([kind]) => kind === wanted) ?? choices[0];
@@ -34,7 +41,7 @@ export function Content({ data, none, actions }) {
             <h3>${t('Data')}</h3>
             ${!data ? html`<span id="no-data" class="muted">${none}</span>` : readable && html`<${Choice} choices=${choices} chosen=${shown} onChoose=${setWanted} />`}
             ${packing && html`<span class="badge accent">${isCut ? packing : t('{0}, {1} unpacked', packing, size(bytes.length))}</span>`}
-            ${isGbk && html`<span class="badge accent" title=${t('These data are not UTF-8, but they can be read as GBK.')}>GBK</span>`}
+            ${needsEncoding && html`<${EncodingChoice} ...${choice} />`}
             <span class="actions">${actions}</span>
         </div>
         ${isCut && html`<${Notice} level="warning" text=${t('Only the first {0} are unpacked, shown and searched.', size(MOST_UNPACKED))} />`}
@@ -74,12 +81,15 @@ function comparable(sides) {
 
 /** Both are Base64; undefined stands for a znode that does not exist. */
 export function Difference({ before, after }) {
-    const sides = [useReadable(before), useReadable(after)];
+    const choice = useEncoding();
+    const sides = [useReadable(before, choice.encoding), useReadable(after, choice.encoding)];
     const lines = useMemo(() => sides.every(Boolean) && compare(...comparable(sides).map((text) => (text ? text.split('\n') : []))), sides);
     if (!lines) return null;
     const isNear = lines.map((_, index) => lines.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some(([sign]) => sign !== ' '));
     if (!isNear.includes(true)) return html`<${Empty}>${before || after ? t('The data are the same.') : t('It has no data.')}<//>`;
-    return html`<pre class="content difference" tabindex="0">${lines.map(([sign, line], index) => (isNear[index]
+    return html`
+        ${sides.some((side) => side.needsEncoding) && html`<div class="row"><${EncodingChoice} ...${choice} /></div>`}
+        <pre class="content difference" tabindex="0">${lines.map(([sign, line], index) => (isNear[index]
         ? html`<span class=${{ '+': 'added', '−': 'removed' }[sign]}>${sign} ${line}</span>`
         : (index === 0 || isNear[index - 1]) && html`<span class="muted">  …</span>`))}</pre>`;
 }

@@ -6,6 +6,12 @@ export const MOST_UNPACKED = 4 << 20; // bytes
 const PIECE = 2048; // a browser unpacks each piece whole, and it can grow a thousandfold
 const ZLIB = [0x01, 0x5e, 0x9c, 0xda];
 
+/** What a user can choose for data that are not UTF-8: the superset that browsers use, and the usual name. */
+export const ENCODINGS = [
+    ['gb18030', 'GBK'],
+    ['windows-1252', 'Latin-1'],
+];
+
 /**
  * @typedef {object} Readable
  * @property {Uint8Array<ArrayBuffer>} stored
@@ -14,7 +20,7 @@ const ZLIB = [0x01, 0x5e, 0x9c, 0xda];
  * @property {boolean} [isCut] whether `bytes` are only the beginning
  * @property {boolean} [isDamaged] whether they begin like gzip, but cannot be unpacked
  * @property {string} [text] missing for binary data
- * @property {boolean} [isGbk]
+ * @property {boolean} [needsEncoding] whether they are not UTF-8, but may be text in another encoding
  */
 
 /**
@@ -42,9 +48,10 @@ async function unpack(stored, format) {
 
 /**
  * @param {Uint8Array<ArrayBuffer>} stored
+ * @param {string} encoding
  * @returns {Promise<Readable>}
  */
-async function read(stored) {
+async function read(stored, encoding) {
     const isGzip = stored[0] === 0x1f && stored[1] === 0x8b;
     /** @type {Readable} */
     let result = { stored, bytes: stored };
@@ -55,21 +62,33 @@ async function read(stored) {
         );
     }
     const text = asText(result.bytes, 'utf-8', result.isCut);
-    const gbk = text == null ? asText(result.bytes, 'gb18030', result.isCut) : undefined;
-    return gbk == null || /\p{Co}/u.test(gbk) ? { ...result, text } : { ...result, text: gbk, isGbk: true };
+    // Latin-1 has a character for each byte, so only control characters make it fail.
+    if (text != null || asText(result.bytes, 'windows-1252') == null) return { ...result, text };
+    return { ...result, text: asText(result.bytes, encoding, result.isCut), needsEncoding: true };
+}
+
+/** The encoding that the user has chosen last, and the function that chooses another. */
+export function useEncoding() {
+    const [encoding, setEncoding] = useState(localStorage.getItem('encoding') ?? 'utf-8');
+    const choose = (/** @type {string} */ chosen) => {
+        localStorage.setItem('encoding', chosen);
+        setEncoding(chosen);
+    };
+    return { encoding, choose };
 }
 
 /**
  * Undefined until these data are decoded.
  * @param {string | undefined} base64
+ * @param {string} encoding for data that are not UTF-8
  */
-export function useReadable(base64) {
+export function useReadable(base64, encoding) {
     const [done, setDone] = useState(/** @type {{base64?: string, result?: Readable}} */ ({}));
     useEffect(() => {
         let isWanted = true;
-        read(fromBase64(base64)).then((result) => isWanted && setDone({ base64, result }));
+        read(fromBase64(base64), encoding).then((result) => isWanted && setDone({ base64, result }));
         return () => void (isWanted = false);
-    }, [base64]);
+    }, [base64, encoding]);
     return done.base64 === base64 ? done.result : undefined;
 }
 

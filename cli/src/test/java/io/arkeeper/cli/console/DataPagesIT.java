@@ -229,7 +229,6 @@ final class DataPagesIT {
             /solr/collections/books/state.json   | zlib | "replicationFactor": 2 | 78 9c
             /solr/collections/books/state.json   | zlib | 图书馆                  | 78 9c
             /solr/configs/books/synonyms.txt.gz  | gzip | television, telly      | 1f 8b
-            /dubbo/config/dubbo/dubbo.properties | GBK  | 支付网关                | 23 20 d6 a7
             /kafka/config/topics/orders          | JSON | "retention.ms": "6048  | 7b 22
             """)
     void dataAreShownAsPeopleReadThem_andTheSearchFindsWhatIsShown(
@@ -245,6 +244,32 @@ final class DataPagesIT {
 
         browser.awaitText("#matches", "Found: 1 of", path);
         assertThat(browser.text("#matches .excerpt").replace(" ", "")).contains(shown.replace(" ", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /dubbo/config/dubbo/dubbo.properties | gb18030      | 支付网关 | 23 20 d6 a7
+            /dubbo/config/dubbo/site.properties  | windows-1252 | Zürich  | 63 69 74 79 3d 5a fc 72
+            """)
+    void dataThatAreNotUtf8AreShownInTheEncodingThatTheUserChooses_andCannotBeEdited(
+            String path, String encoding, String shown, String stored) throws IOException {
+        browser.evaluate("localStorage.removeItem('encoding')");
+        open("/");
+        open(path);
+        browser.awaitText("#content", "00000000  " + stored);
+
+        browser.click(".encoding option[value=%s]".formatted(encoding));
+
+        browser.awaitText("#content", shown);
+        browser.screenshot("data-" + encoding);
+        assertThat(browser.text("#znode")).contains("Only plain text in UTF-8 can be edited");
+        assertThat(browser.texts("#edit")).isEmpty();
+
+        browser.open(console.view("data?path=/&inData=true&text=" + URLEncoder.encode(shown, UTF_8)));
+        browser.awaitText("#matches", "Found: 1 of", path, shown);
+
+        open(path);
+        browser.awaitText("#content", shown);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
@@ -23,7 +24,8 @@ final class ShownForms {
 
     static final int UNPACKED_BYTES = 4 << 20;
 
-    private static final Charset GBK = Charset.forName("GB18030"); // a superset, which browsers use for GBK too
+    /** What a user can choose for data that are not UTF-8: the supersets that browsers use for GBK and Latin-1. */
+    static final List<Charset> ENCODINGS = List.of(Charset.forName("GB18030"), Charset.forName("windows-1252"));
 
     private ShownForms() {}
 
@@ -52,13 +54,13 @@ final class ShownForms {
         }
     }
 
-    /** Empty for data that are UTF-8, or that are not GBK. */
-    static Optional<byte[]> fromGbk(byte[] data) {
+    /** Empty for data that are UTF-8, or that are not in this encoding. */
+    static Optional<byte[]> decoded(byte[] data, Charset encoding) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         return !decodes(data, UTF_8, _ -> {})
                         && decodes(
                                 data,
-                                GBK,
+                                encoding,
                                 piece -> text.writeBytes(piece.toString().getBytes(UTF_8)))
                 ? Optional.of(text.toByteArray())
                 : Optional.empty();

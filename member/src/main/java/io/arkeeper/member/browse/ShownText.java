@@ -2,6 +2,8 @@ package io.arkeeper.member.browse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds a text in names and data as they are stored, and as the console shows them: see {@link ShownForms}. */
@@ -9,13 +11,17 @@ final class ShownText {
 
     private final PlainText text;
     private final PlainText inJson;
-    private final boolean isAscii;
+    private final List<Charset> encodings;
     private final boolean hasJsonSigns;
 
     ShownText(String wanted) {
         text = new PlainText(wanted);
         inJson = new PlainText(new String(ShownForms.compactJson(wanted.getBytes(UTF_8)), UTF_8));
-        isAscii = wanted.chars().allMatch(letter -> letter < 0x80);
+        // ASCII has the same bytes in all of them, so a match would not tell in which one to quote the data.
+        boolean isAscii = wanted.chars().allMatch(letter -> letter < 0x80);
+        encodings = ShownForms.ENCODINGS.stream()
+                .filter(encoding -> !isAscii && encoding.newEncoder().canEncode(wanted))
+                .toList();
         hasJsonSigns = wanted.chars().anyMatch(ShownForms::isJsonSign);
     }
 
@@ -23,14 +29,15 @@ final class ShownText {
         return text.isIn(path, from) || (has(path, '%') && text.isIn(ShownForms.urlDecoded(path, from), 0));
     }
 
-    /** The first match with the text around it. */
+    /** The first match with the text around it, in the encoding in which the data have the wanted text. */
     Optional<String> inData(byte[] stored, Pace pace) {
         byte[] data = ShownForms.unpacked(stored);
         pace.step(data.length);
         Optional<String> found = inText(data);
-        return found.isEmpty() && isAscii
-                ? found
-                : ShownForms.fromGbk(data).flatMap(this::inText).or(() -> found);
+        for (Charset encoding : encodings) {
+            found = found.or(() -> ShownForms.decoded(data, encoding).flatMap(this::inText));
+        }
+        return found;
     }
 
     private Optional<String> inText(byte[] data) {

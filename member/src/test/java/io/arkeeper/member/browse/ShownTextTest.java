@@ -63,8 +63,16 @@ final class ShownTextTest {
         byte[] gbk = "网关 timeout".getBytes(Charset.forName("GBK"));
 
         assertThat(found("网关", gbk)).contains("网关 timeout");
-        assertThat(found("TIMEOUT", gzip(gbk))).contains("网关 timeout");
+        assertThat(found("关 TIMEOUT", gzip(gbk))).contains("网关 timeout");
         assertThat(found("网关", "\0网关".getBytes(UTF_8))).isPresent();
+    }
+
+    @Test
+    void latin1IsFound_andNeverQuotedAsChinese() {
+        byte[] latin1 = "city=Zürich".getBytes(Charset.forName("ISO-8859-1"));
+
+        assertThat(found("Zürich", latin1)).contains("city=Zürich");
+        assertThat(found("city", latin1)).contains("city=Z\uFFFDrich");
     }
 
     @Test

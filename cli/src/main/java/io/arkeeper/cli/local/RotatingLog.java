@@ -8,7 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** A log file that is rotated when it is too long: {@code x.log}, before it {@code x.log.1}, {@code x.log.2}. */
+/**
+ * A log file that is rotated when it is too long: {@code x.log}, before it {@code x.log.1}, {@code x.log.2}.
+ *
+ * <p>The manual and {@code status} give the name {@code x.log}. The JDK's {@code FileHandler} writes to {@code x.log.0}
+ * instead, unless it keeps no older file.
+ */
 final class RotatingLog implements AutoCloseable {
 
     static final long LONGEST = 10L << 20; // the kubelet's own containerLogMaxSize

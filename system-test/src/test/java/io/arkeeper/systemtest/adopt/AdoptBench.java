@@ -5,7 +5,7 @@ import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.operation.Stopwatch;
 import io.arkeeper.systemtest.bench.Znodes;
-import io.arkeeper.systemtest.kube.RunningProgram;
+import io.arkeeper.systemtest.harness.RunningProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

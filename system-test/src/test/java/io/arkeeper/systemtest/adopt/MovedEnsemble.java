@@ -14,7 +14,7 @@ import io.arkeeper.cli.local.ProcessId;
 import io.arkeeper.cli.local.StateHome;
 import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.systemtest.kube.RunningProgram;
+import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;

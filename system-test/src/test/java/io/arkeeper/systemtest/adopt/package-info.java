@@ -1,2 +1,2 @@
-/** Plain ZooKeeper servers, clients and the command, for tests and the benchmark of {@code arkeeper adopt}. */
+/** {@code arkeeper adopt}: its tests, and the plain servers and clients that its benchmark shares with them. */
 package io.arkeeper.systemtest.adopt;

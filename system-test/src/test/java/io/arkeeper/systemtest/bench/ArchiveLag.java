@@ -4,7 +4,7 @@ import io.arkeeper.member.backup.archive.Archive;
 import io.arkeeper.member.backup.archive.Keys;
 import io.arkeeper.member.backup.archive.TimelineFiles;
 import io.arkeeper.member.backup.store.FolderStore;
-import io.arkeeper.systemtest.LocalShell;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.arkeeper.systemtest.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.systemtest.LocalShell;
+import io.arkeeper.systemtest.harness.LocalShell;
 import io.arkeeper.testing.MountedSecret;
 import java.io.IOException;
 import java.nio.file.Files;

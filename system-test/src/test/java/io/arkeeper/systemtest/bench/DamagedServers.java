@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
-import io.arkeeper.systemtest.ZnodeDump;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import io.arkeeper.systemtest.bench.SupervisedServer.Probe;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.MemberTraining;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.systemtest.LocalShell;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

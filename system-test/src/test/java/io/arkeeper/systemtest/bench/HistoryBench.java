@@ -2,7 +2,7 @@ package io.arkeeper.systemtest.bench;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.systemtest.LocalShell;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

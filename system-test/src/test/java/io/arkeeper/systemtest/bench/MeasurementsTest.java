@@ -249,7 +249,7 @@ final class MeasurementsTest {
                 "\\bCluster[.]require|\\bClusterRequest[.]|getenv[(]\"KUBECONFIG\"[)]|\\bMigratePage[.]open");
         List<Path> tests = new ArrayList<>();
         for (Path test : integrationTests()) {
-            if (test.getParent().endsWith("systemtest/kube")
+            if (test.toString().contains("systemtest/kube/")
                     || asks.matcher(Files.readString(test)).find()) {
                 tests.add(test);
             }

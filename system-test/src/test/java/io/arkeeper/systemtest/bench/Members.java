@@ -1,7 +1,7 @@
 package io.arkeeper.systemtest.bench;
 
 import io.arkeeper.cli.ensemble.HttpGet;
-import io.arkeeper.systemtest.MetricsPage;
+import io.arkeeper.systemtest.harness.MetricsPage;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.TestAuthority;

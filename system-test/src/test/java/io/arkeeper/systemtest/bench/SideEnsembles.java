@@ -1,6 +1,6 @@
 package io.arkeeper.systemtest.bench;
 
-import io.arkeeper.systemtest.SlowFsync;
+import io.arkeeper.systemtest.disk.SlowFsync;
 import io.arkeeper.systemtest.bench.Ensemble.Setup;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.arkeeper.systemtest.hostile;
 
-import io.arkeeper.systemtest.MetricsPage;
+import io.arkeeper.systemtest.harness.MetricsPage;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -21,14 +21,14 @@ import org.bouncycastle.asn1.x509.Certificate;
 import org.bouncycastle.asn1.x509.Time;
 
 /** Imitates the years: signs the chart's certificates of the release {@code myzk} again, with an earlier validity. */
-final class AgedCertificates {
+public final class AgedCertificates {
 
     private static final int VALIDITY = 4; // its place in a TBSCertificate (RFC 5280, 4.1)
 
     private AgedCertificates() {}
 
     /** The certificates keep their lifetime. */
-    static void endAt(Namespace namespace, Instant end) throws IOException, GeneralSecurityException {
+    public static void endAt(Namespace namespace, Instant end) throws IOException, GeneralSecurityException {
         PrivateKey authority = PrivateKeyReader.read("tls.key", entry(namespace, "myzk-zookeeper-tls-ca", "key"));
         for (String secret : List.of("myzk-zookeeper-tls", "myzk-zookeeper-tls-client")) {
             Certificate old = Certificate.getInstance(Base64.getMimeDecoder()

@@ -1,5 +1,8 @@
 package io.arkeeper.systemtest.kube;
 
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.harness.RunningProgram;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,35 +12,35 @@ import java.util.List;
  *
  * <p>{@code ARKEEPER_TEST_COMMAND} is the arkeeper to use; without it, that of the checkout.
  */
-record Arkeeper(Namespace namespace, String release) {
+public record Arkeeper(Namespace namespace, String release) {
 
     /** Runs a command to its end. */
-    Program.Ended run(String... words) {
+    public Program.Ended run(String... words) {
         Program.Ended ended = Program.run(line(words), "");
         print("exit code", words, ended);
         return ended;
     }
 
     /** Starts a command without waiting for it. */
-    RunningProgram begin(String... words) {
+    public RunningProgram begin(String... words) {
         return RunningProgram.of(line(words));
     }
 
     /** Runs a command that needs no release, with this standard input. */
-    static Program.Ended runTyping(String input, String... words) {
+    public static Program.Ended runTyping(String input, String... words) {
         Program.Ended ended = Program.run(command(words), input);
         print("exit code", words, ended);
         return ended;
     }
 
-    List<String> line(String... words) {
+    public List<String> line(String... words) {
         List<String> line = command(words);
         line.addAll(List.of("-n", namespace.name(), release)); // after the number that `scale` takes
         return line;
     }
 
     /** The folder of the command, for the PATH of a page's commands. */
-    static Path folder() {
+    public static Path folder() {
         return Path.of(program()).toAbsolutePath().normalize().getParent();
     }
 
@@ -45,13 +48,13 @@ record Arkeeper(Namespace namespace, String release) {
         return Cluster.variable("ARKEEPER_TEST_COMMAND").orElse("../arkeeper");
     }
 
-    static List<String> command(String... words) {
+    public static List<String> command(String... words) {
         List<String> line = new ArrayList<>(List.of(program()));
         line.addAll(List.of(words));
         return line;
     }
 
-    static void print(String how, String[] words, Program.Ended ended) {
+    public static void print(String how, String[] words, Program.Ended ended) {
         System.out.printf("$ arkeeper %s%n%s(%s %d)%n", String.join(" ", words), ended.output(), how, ended.exitCode());
     }
 }

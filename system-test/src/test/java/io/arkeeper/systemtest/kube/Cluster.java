@@ -1,5 +1,7 @@
 package io.arkeeper.systemtest.kube;
 
+import io.arkeeper.systemtest.harness.Program;
+
 import io.arkeeper.testing.ClusterRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,11 +27,11 @@ import org.opentest4j.TestAbortedException;
  *   <li>{@code ARKEEPER_TEST_REQUIRED}: a test fails instead of being skipped
  * </ul>
  */
-record Cluster(String helm) {
+public record Cluster(String helm) {
 
     private static final List<String> HELMS = List.of("3.14.4", "4.2.0");
 
-    static Cluster require() {
+    public static Cluster require() {
         ClusterRequest.whyMissing(System.getenv()).ifPresent(reason -> {
             throw skip(reason);
         });
@@ -42,7 +44,7 @@ record Cluster(String helm) {
     }
 
     /** The cluster with the oldest and with the newest supported Helm, if the chart's tests fetched them. */
-    static List<Cluster> requireEachHelm() {
+    public static List<Cluster> requireEachHelm() {
         Cluster cluster = require();
         Set<String> helms = new LinkedHashSet<>();
         HELMS.stream().map(Cluster::fetched).filter(Files::isExecutable).forEach(helm -> helms.add(helm.toString()));
@@ -50,11 +52,11 @@ record Cluster(String helm) {
         return helms.stream().map(Cluster::new).toList();
     }
 
-    static Optional<String> variable(String name) {
+    public static Optional<String> variable(String name) {
         return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isBlank());
     }
 
-    static TestAbortedException skip(String reason) {
+    public static TestAbortedException skip(String reason) {
         if (variable("ARKEEPER_TEST_REQUIRED").isPresent()) {
             throw new AssertionError("ARKEEPER_TEST_REQUIRED is set, but the test cannot run: " + reason);
         }
@@ -90,14 +92,14 @@ record Cluster(String helm) {
     }
 
     /** Whether Kubernetes is 1.MINOR or newer. */
-    boolean isAtLeast(int minor) {
+    public boolean isAtLeast(int minor) {
         return Integer.parseInt(
                         kubectl("get", "--raw", "/version").replaceFirst("(?s).*\"minor\": *\"([0-9]+).*", "$1"))
                 >= minor;
     }
 
     /** Creates a namespace, which is deleted with its content when it is closed. */
-    Namespace namespace(String name, String... labels) {
+    public Namespace namespace(String name, String... labels) {
         String unique = "%s-%s-%s"
                 .formatted(
                         variable("ARKEEPER_TEST_PREFIX").orElse("arkeeper-test"),
@@ -113,15 +115,15 @@ record Cluster(String helm) {
         return namespace;
     }
 
-    Program.Ended tryKubectl(String... arguments) {
+    public Program.Ended tryKubectl(String... arguments) {
         return run("kubectl", "", arguments);
     }
 
-    String kubectl(String... arguments) {
+    public String kubectl(String... arguments) {
         return succeed("kubectl", "", arguments);
     }
 
-    void apply(String yaml) {
+    public void apply(String yaml) {
         applyAs("kubectl", yaml);
     }
 
@@ -130,15 +132,15 @@ record Cluster(String helm) {
     }
 
     /** Objects without a namespace are created in this one. */
-    void apply(String namespace, String yaml) {
+    public void apply(String namespace, String yaml) {
         succeed("kubectl", yaml, "-n", namespace, "apply", "--server-side", "--force-conflicts", "-f", "-");
     }
 
-    Program.Ended tryHelm(String values, String... arguments) {
+    public Program.Ended tryHelm(String values, String... arguments) {
         return run(helm, values, arguments);
     }
 
-    String helm(String values, String... arguments) {
+    public String helm(String values, String... arguments) {
         return succeed(helm, values, arguments);
     }
 

@@ -1,5 +1,7 @@
 package io.arkeeper.systemtest.kube;
 
+import io.arkeeper.systemtest.harness.Program;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** The name of an image in the parts that the chart takes. */
-record ImageName(String registry, String repository, String tag) {
+public record ImageName(String registry, String repository, String tag) {
 
     /** Empty if the tests use the chart's own. */
-    static Optional<ImageName> ofTests() {
+    public static Optional<ImageName> ofTests() {
         return Cluster.variable("ARKEEPER_TEST_IMAGE").map(ImageName::of);
     }
 
@@ -19,11 +19,11 @@ record ImageName(String registry, String repository, String tag) {
                 path.substring(0, Math.max(slash, 0)), path.substring(slash + 1), name.substring(colon + 1));
     }
 
-    String asValues() {
+    public String asValues() {
         return "image: {registry: '%s', repository: '%s', tag: '%s'}\n".formatted(registry, repository, tag);
     }
 
-    List<String> asOptions() {
+    public List<String> asOptions() {
         String given = registry.isEmpty() ? "" : "image.registry=" + registry + ",";
         return List.of("--set-string", "%simage.repository=%s,image.tag=%s".formatted(given, repository, tag));
     }

@@ -1,7 +1,9 @@
 package io.arkeeper.systemtest.kube;
 
+import io.arkeeper.systemtest.harness.RunningProgram;
+
 /** {@code arkeeper drill --load} in a separate process, stopped by a signal. */
-final class Load implements AutoCloseable {
+public final class Load implements AutoCloseable {
 
     private final RunningProgram drill;
 
@@ -10,12 +12,12 @@ final class Load implements AutoCloseable {
     }
 
     /** Starts it, and returns when it writes. */
-    static Load start(Arkeeper arkeeper) {
+    public static Load start(Arkeeper arkeeper) {
         return new Load(arkeeper.begin("drill", "--load").awaitTold("a client writes below"));
     }
 
     /** Stops it, and returns its whole output. */
-    String stop() {
+    public String stop() {
         return drill.signal("TERM").output();
     }
 

@@ -1,5 +1,8 @@
 package io.arkeeper.systemtest.kube;
 
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.harness.RunningProgram;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.testing.Checkout;
@@ -13,12 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Runs the blocks of docs/migrate.md as they are written, with a yes to each question. */
-record MigratePage(Namespace namespace, Path directory) implements AutoCloseable {
+public record MigratePage(Namespace namespace, Path directory) implements AutoCloseable {
 
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
     /** In a new namespace, with a {@code values.yaml} for small members and the manual's upload.yaml. */
-    static MigratePage open(Path directory) throws IOException {
+    public static MigratePage open(Path directory) throws IOException {
         Namespace namespace = Cluster.require().namespace("adopt");
         Files.writeString(
                 directory.resolve("values.yaml"),
@@ -28,7 +31,7 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
         return new MigratePage(namespace, directory);
     }
 
-    static String block(String name) throws IOException {
+    public static String block(String name) throws IOException {
         Matcher block = Pattern.compile("<!-- runs: " + name + " -->\n```sh\n(.*?)\n```", Pattern.DOTALL)
                 .matcher(Files.readString(CHECKOUT.resolve("docs/migrate.md")));
         assertThat(block.find()).as("the block " + name).isTrue();
@@ -36,23 +39,23 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
     }
 
     /** @return the output */
-    String run(String script) {
+    public String run(String script) {
         return run(0, script);
     }
 
-    String run(int exitCode, String script) {
+    public String run(int exitCode, String script) {
         Program.Ended ended = Program.run(line(script), "y\n");
         System.out.printf("$ %s%n%s(exit code %d)%n", script, ended.output(), ended.exitCode());
         assertThat(ended.exitCode()).as(script + "\n" + ended.output()).isEqualTo(exitCode);
         return ended.output();
     }
 
-    RunningProgram begin(String command) {
+    public RunningProgram begin(String command) {
         return RunningProgram.of(line("exec " + command + " --yes"));
     }
 
     /** Starts the command once for each moment, and kills it as soon as it prints that. */
-    void interrupt(String command, String... moments) {
+    public void interrupt(String command, String... moments) {
         for (String moment : moments) {
             try (RunningProgram program = begin(command)) {
                 System.out.printf(
@@ -78,7 +81,7 @@ record MigratePage(Namespace namespace, Path directory) implements AutoCloseable
     }
 
     /** The volumes by the names of their claims. */
-    Map<String, String> volumes() {
+    public Map<String, String> volumes() {
         return namespace
                 .kubectl(
                         "get",

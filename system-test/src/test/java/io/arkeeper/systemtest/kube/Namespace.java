@@ -1,5 +1,7 @@
 package io.arkeeper.systemtest.kube;
 
+import io.arkeeper.systemtest.harness.Program;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A namespace with releases of the chart in it. */
-record Namespace(Cluster cluster, String name) implements AutoCloseable {
+public record Namespace(Cluster cluster, String name) implements AutoCloseable {
 
     /** How long an installation may take on a busy machine. */
     private static final String TIMEOUT = "8m";
@@ -20,35 +22,35 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
     private static final String OUR_CHART = Checkout.chart().toString();
 
     /** Values for a small release; all others are the chart's defaults. */
-    static final String SMALL = """
+    public static final String SMALL = """
             heap: 192m
             storage: 1Gi
             resources: {requests: {cpu: 50m, memory: 320Mi}}
             """;
 
     /** The same for {@code --set}. */
-    static final String SMALL_SET = "heap=192m,storage=1Gi,resources.requests.cpu=50m,resources.requests.memory=320Mi";
+    public static final String SMALL_SET = "heap=192m,storage=1Gi,resources.requests.cpu=50m,resources.requests.memory=320Mi";
 
     /** Installs and waits until all members serve. */
-    void install(String release, String... values) {
+    public void install(String release, String... values) {
         installChart(OUR_CHART, release, values);
     }
 
-    void installChart(String chart, String release, String... values) {
+    public void installChart(String chart, String release, String... values) {
         helm("install", chart, release, List.of("--wait", "--timeout", TIMEOUT), values);
     }
 
-    void upgrade(String release, String... values) {
+    public void upgrade(String release, String... values) {
         helm("upgrade", OUR_CHART, release, List.of("--wait", "--timeout", TIMEOUT), values);
     }
 
     /** Installs without waiting. */
-    void begin(String release, String... values) {
+    public void begin(String release, String... values) {
         helm("install", OUR_CHART, release, List.of(), values);
     }
 
     /** The manifest that GitOps tools apply: without the pod that only {@code helm test} runs. */
-    String template(String release, String... values) {
+    public String template(String release, String... values) {
         return helm("template", OUR_CHART, release, List.of("--skip-tests"), values);
     }
 
@@ -69,12 +71,12 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
     }
 
     /** Runs {@code helm test}, which writes and reads through the Service. */
-    void test(String release) {
+    public void test(String release) {
         String said = cluster.helm("", "test", release, "-n", name, "--timeout", TIMEOUT);
         assertThat(said).containsPattern("Phase: +Succeeded");
     }
 
-    String kubectl(String... arguments) {
+    public String kubectl(String... arguments) {
         List<String> command = new ArrayList<>(List.of("-n", name));
         command.addAll(List.of(arguments));
         return cluster.kubectl(command.toArray(String[]::new));
@@ -86,7 +88,7 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
      *
      * @param selection names or a selector, and other options of {@code kubectl delete pods}
      */
-    void deletePods(String... selection) {
+    public void deletePods(String... selection) {
         List<String> command = new ArrayList<>(List.of("delete", "pods", "--wait=false", "-o=name"));
         command.addAll(List.of(selection));
         List<String> deleted = kubectl(command.toArray(String[]::new)).lines().toList();
@@ -103,17 +105,17 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
     }
 
     /** A field of an object, by its JSON path. */
-    String field(String object, String path) {
+    public String field(String object, String path) {
         return kubectl("get", object, "-o", "jsonpath={" + path + "}");
     }
 
     /** The image that a release's members run, which has a client and a shell too. */
-    String image(String release) {
+    public String image(String release) {
         return field("statefulset/" + release + "-zookeeper", ".spec.template.spec.containers[0].image");
     }
 
     /** The members' pods by name, each with its unique id and how often its container was restarted. */
-    Map<String, String> pods(String release) {
+    public Map<String, String> pods(String release) {
         Map<String, String> pods = new TreeMap<>();
         kubectl(
                         "get",
@@ -129,24 +131,24 @@ record Namespace(Cluster cluster, String name) implements AutoCloseable {
     }
 
     /** A command of zkCli.sh in a member's pod. */
-    String zkCli(String pod, String... command) {
+    public String zkCli(String pod, String... command) {
         List<String> arguments = new ArrayList<>(List.of("exec", pod, "--", "/opt/zookeeper/bin/zkCli.sh"));
         arguments.addAll(List.of(command));
         return kubectl(arguments.toArray(String[]::new));
     }
 
     /** The response of a member's HTTP port. */
-    String http(String pod, int port, String path) {
+    public String http(String pod, int port, String path) {
         return cluster.kubectl(
                 "get", "--raw", "/api/v1/namespaces/%s/pods/%s:%d/proxy%s".formatted(name, pod, port, path));
     }
 
-    boolean leads(String pod) {
+    public boolean leads(String pod) {
         return http(pod, 8080, "/metrics").contains("\nleader_uptime ");
     }
 
     /** For a namespace with pods of an {@link OldChart}, whose grace period is half an hour. */
-    void closeWithoutGrace() {
+    public void closeWithoutGrace() {
         kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
         kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");
         close();

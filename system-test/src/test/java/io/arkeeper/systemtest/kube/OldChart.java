@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Stock servers in a StatefulSet {@code old-zookeeper}, with the volumes and habits of another chart. */
-enum OldChart {
+public enum OldChart {
     /** With {@code dataLogDir}, {@code minServerId: 11} and another user. */
     BITNAMI(
             "Parallel",
@@ -29,7 +29,7 @@ enum OldChart {
     /** With a dynamic configuration on the volume, and a shell as process 1, which ignores SIGTERM. */
     PRAVEGA("OrderedReady", 1, 1000, "/v", "/v", "[{name: data, mountPath: /v}]", "data");
 
-    static final String SET = "statefulset/old-zookeeper";
+    public static final String SET = "statefulset/old-zookeeper";
 
     private final String order;
     private final int firstId;
@@ -50,13 +50,13 @@ enum OldChart {
     }
 
     /** Returns once the servers have acknowledged {@code /before}. */
-    void install(Namespace namespace, int replicas) {
+    public void install(Namespace namespace, int replicas) {
         apply(namespace, replicas);
         awaitServing(namespace, replicas);
         namespace.zkCli("old-zookeeper-0", "create", "/before", "old-data");
     }
 
-    static void awaitServing(Namespace namespace, int replicas) {
+    public static void awaitServing(Namespace namespace, int replicas) {
         for (int ordinal = 0; ordinal < replicas; ordinal++) {
             int server = ordinal;
             Awaitility.await()
@@ -81,11 +81,11 @@ enum OldChart {
                 .output();
     }
 
-    void apply(Namespace namespace, int replicas) {
+    public void apply(Namespace namespace, int replicas) {
         namespace.cluster().apply(namespace.name(), manifest(namespace, replicas));
     }
 
-    String manifest(Namespace namespace, int replicas) {
+    public String manifest(Namespace namespace, int replicas) {
         Map<String, Object> fields = new HashMap<>(
                 Map.of("ORDER", order, "FIRST_ID", firstId, "USER", user, "DATA", data, "LOG", log, "MOUNTS", mounts));
         fields.put(
@@ -106,7 +106,7 @@ enum OldChart {
     }
 
     /** The members' image, which contains the stock server. */
-    static String image(Namespace namespace) {
+    public static String image(Namespace namespace) {
         return Pattern.compile("image: \"(.*)\"")
                 .matcher(namespace.template("myzk"))
                 .results()

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /** A login to the cluster with the token of a service account. */
-record ServiceAccountLogin(String server, String authority, String token) {
+public record ServiceAccountLogin(String server, String authority, String token) {
 
-    static ServiceAccountLogin of(Namespace namespace, String account) {
+    public static ServiceAccountLogin of(Namespace namespace, String account) {
         return new ServiceAccountLogin(
                 current("{.clusters[0].cluster.server}"),
                 current("{.clusters[0].cluster.certificate-authority-data}"),
@@ -23,7 +23,7 @@ record ServiceAccountLogin(String server, String authority, String token) {
     }
 
     /** Runs a command with a kubeconfig that is deleted afterwards. */
-    <T> T run(Function<String, T> command) {
+    public <T> T run(Function<String, T> command) {
         try {
             Path file = Files.createTempFile("kubeconfig", ".yaml");
             try {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A client in its own pod that writes one znode after another, and can then check whether any was lost. */
-final class Writer implements AutoCloseable {
+public final class Writer implements AutoCloseable {
 
     private final Namespace namespace;
     private final String prefix;
@@ -39,7 +39,7 @@ final class Writer implements AutoCloseable {
     private record Outcome(int acknowledged, long longestGapMillis, List<?> missing) {}
 
     /** Starts to write through the release's client Service, from a pod on {@code node} unless that is empty. */
-    static Writer start(Namespace namespace, String release, String node) {
+    public static Writer start(Namespace namespace, String release, String node) {
         namespace.cluster().apply("""
                 apiVersion: v1
                 kind: Pod
@@ -55,7 +55,7 @@ final class Writer implements AutoCloseable {
     }
 
     /** Starts another writer in the existing pod. */
-    static Writer again(Namespace namespace, String release) {
+    public static Writer again(Namespace namespace, String release) {
         try {
             Writer writer = new Writer(namespace, client(namespace, "writer", release + "-zookeeper:2181"));
             writer.ask("create " + writer.prefix + " x");
@@ -86,7 +86,7 @@ final class Writer implements AutoCloseable {
     }
 
     /** Waits until more writes are acknowledged than the one that may be under way now. */
-    void awaitProgress(Duration deadline) {
+    public void awaitProgress(Duration deadline) {
         int before = acknowledged();
         await("further writes").atMost(deadline).until(this::acknowledged, now -> now > before + 10);
     }
@@ -105,12 +105,12 @@ final class Writer implements AutoCloseable {
     }
 
     /** Stops writing, prints the results, and fails if a write was lost. */
-    void assertNothingLost(String what) {
+    public void assertNothingLost(String what) {
         assertNothingLost(what, stop(this));
     }
 
     /** The same for a client that can no longer connect: another one checks from a member's pod over loopback. */
-    void assertNothingLost(String what, String member) {
+    public void assertNothingLost(String what, String member) {
         try (Writer reader = new Writer(namespace, client(namespace, member, "localhost:2181"))) {
             assertNothingLost(what, stop(reader));
         } catch (IOException e) {

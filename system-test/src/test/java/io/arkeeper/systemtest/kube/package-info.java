@@ -1,2 +1,2 @@
-/** Tests of the chart on a real cluster with kubectl and Helm. {@code make test-cluster} runs them. */
+/** A real cluster with kubectl and Helm, for the tests in the packages below. {@code make test-cluster} runs them. */
 package io.arkeeper.systemtest.kube;

@@ -1,8 +1,8 @@
 package io.arkeeper.systemtest.power;
 
 import io.arkeeper.core.io.Directories;
-import io.arkeeper.systemtest.FrozenProcesses;
-import io.arkeeper.systemtest.TestPods;
+import io.arkeeper.systemtest.harness.FrozenProcesses;
+import io.arkeeper.systemtest.harness.TestPods;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,2 +1,2 @@
-/** Support for the test that searches everything that members write for secrets. */
+/** The search for secrets in everything that members write. */
 package io.arkeeper.systemtest.secrets;

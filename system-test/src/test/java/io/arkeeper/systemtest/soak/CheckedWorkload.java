@@ -3,7 +3,7 @@ package io.arkeeper.systemtest.soak;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.systemtest.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.soak.RegisterOperation.Kind;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.arkeeper.systemtest.soak;
 
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.systemtest.HeavyWrites;
-import io.arkeeper.systemtest.SlowFsync;
-import io.arkeeper.systemtest.SmallVolumes;
-import io.arkeeper.systemtest.TestEnsemble;
+import io.arkeeper.systemtest.harness.HeavyWrites;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.disk.SmallVolumes;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.testing.FileDamage;
 import io.arkeeper.member.testing.FileDamage.Kind;
-import io.arkeeper.systemtest.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

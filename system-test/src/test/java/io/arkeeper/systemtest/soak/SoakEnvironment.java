@@ -2,8 +2,8 @@ package io.arkeeper.systemtest.soak;
 
 import io.arkeeper.cli.local.PodNetwork;
 import io.arkeeper.cli.local.release.ReleaseReader;
-import io.arkeeper.systemtest.SlowFsync;
-import io.arkeeper.systemtest.TestEnsemble;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
 import io.arkeeper.systemtest.network.Slowness;

@@ -1,6 +1,6 @@
 package io.arkeeper.systemtest.soak;
 
-import io.arkeeper.systemtest.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

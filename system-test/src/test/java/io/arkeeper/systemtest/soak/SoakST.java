@@ -3,7 +3,7 @@ package io.arkeeper.systemtest.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.arkeeper.systemtest.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -1,7 +1,7 @@
 package io.arkeeper.systemtest.soak;
 
-import io.arkeeper.systemtest.SmallVolumes;
-import io.arkeeper.systemtest.TestEnsemble;
+import io.arkeeper.systemtest.disk.SmallVolumes;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.power.FileSystem;
 import io.arkeeper.systemtest.power.Journal;
 import io.arkeeper.systemtest.power.PowerSupply;

@@ -1,7 +1,7 @@
 package io.arkeeper.systemtest.twin;
 
 import io.arkeeper.member.storage.DatabaseFiles.Named;
-import io.arkeeper.systemtest.SmallVolumes;
+import io.arkeeper.systemtest.disk.SmallVolumes;
 import io.arkeeper.systemtest.power.Journal;
 import io.arkeeper.systemtest.twin.Disturbance.Cause;
 import io.arkeeper.systemtest.twin.Disturbance.What;

@@ -1,8 +1,8 @@
 package io.arkeeper.systemtest.twin;
 
 import io.arkeeper.core.MemberId;
-import io.arkeeper.systemtest.FailingDisk;
-import io.arkeeper.systemtest.SlowFsync;
+import io.arkeeper.systemtest.disk.FailingDisk;
+import io.arkeeper.systemtest.disk.SlowFsync;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.power.Breakpoints;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.systemtest.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,0 +1,2 @@
+/** Backups, restores and {@code history}. */
+package io.arkeeper.systemtest.backup;

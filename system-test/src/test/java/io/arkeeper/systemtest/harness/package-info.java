@@ -1,0 +1,2 @@
+/** Starts, stops and watches ensembles of real members, for the tests of all other packages. */
+package io.arkeeper.systemtest.harness;

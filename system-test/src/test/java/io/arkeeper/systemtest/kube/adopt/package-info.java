@@ -1,0 +1,2 @@
+/** Ensembles and volumes that move in. */
+package io.arkeeper.systemtest.kube.adopt;

@@ -1,0 +1,2 @@
+/** The command beside kubectl, with many kubeconfigs. */
+package io.arkeeper.systemtest.kube.kubeconfig;

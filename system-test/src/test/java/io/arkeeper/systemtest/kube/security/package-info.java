@@ -1,0 +1,2 @@
+/** TLS, logins, network policies and RBAC. */
+package io.arkeeper.systemtest.kube.security;

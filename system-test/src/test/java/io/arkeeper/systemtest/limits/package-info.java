@@ -1,0 +1,2 @@
+/** What clients see at the limits of heap, volume and request size. */
+package io.arkeeper.systemtest.limits;

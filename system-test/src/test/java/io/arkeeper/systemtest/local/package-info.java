@@ -1,0 +1,2 @@
+/** The local commands of the README. */
+package io.arkeeper.systemtest.local;

@@ -1,0 +1,2 @@
+/** Forming, scaling and observers. */
+package io.arkeeper.systemtest.membership;

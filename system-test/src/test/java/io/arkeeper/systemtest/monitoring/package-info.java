@@ -1,0 +1,2 @@
+/** Metrics, alerts and monitoring agents. */
+package io.arkeeper.systemtest.monitoring;

@@ -1,0 +1,2 @@
+/** TLS, logins, the audit log and the production values. */
+package io.arkeeper.systemtest.security;

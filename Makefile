@@ -53,7 +53,7 @@ generate: ## Rewrite the chart's files/values.json, the tables of its README, it
 
 test-arm64: ## Run a member of the arm64 image under emulation; needs root and takes minutes
 	@ARKEEPER_TOOLS=$$(scripts/peers arm64) && export ARKEEPER_TOOLS ARKEEPER_TOOLS_REQUIRED=true && \
-	    $(MVN) verify -pl core,server,member,member-tools,bundle \
+	    $(MVN) verify -pl bundle -am \
 	    -Dtest=Arm64ImageIT -Darm64=true $(EMULATION_TIMEOUT)
 
 test-machines: ## Run the bundle's command on glibc 2.17 and 2.28, and on emulated arm64; needs root, micromamba and Linux 6.7

@@ -18,6 +18,7 @@
     </licenses>
 
     <modules>
+        <module>testing</module>
         <module>core</module>
         <module>server</module>
         <module>member</module>

@@ -204,9 +204,8 @@
             <dependencies>
                 <dependency>
                     <groupId>io.arkeeper</groupId>
-                    <artifactId>arkeeper-core</artifactId>
+                    <artifactId>arkeeper-testing</artifactId>
                     <version>${project.version}</version>
-                    <type>test-jar</type>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

@@ -23,11 +23,6 @@
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
-        <dependency>
-            <groupId>org.junit.platform</groupId>
-            <artifactId>junit-platform-launcher</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -60,36 +55,21 @@
     </build>
     <profiles>
         <profile>
-            <!-- What other modules' tests build their inputs with; absent where tests are not even compiled. -->
+            <!-- Absent where tests are not even compiled. -->
             <id>test-support</id>
             <activation>
                 <property>
                     <name>!maven.test.skip</name>
                 </property>
             </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-jar-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>test-support</id>
-                                <goals>
-                                    <goal>test-jar</goal>
-                                </goals>
-                                <configuration>
-                                    <includes>
-                                        <include>io/arkeeper/testing/**</include>
-                                        <include>junit-platform.properties</include>
-                                        <include>META-INF/services/org.junit.*</include>
-                                    </includes>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
+            <dependencies>
+                <dependency>
+                    <groupId>io.arkeeper</groupId>
+                    <artifactId>arkeeper-testing</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
         </profile>
     </profiles>
 </project>

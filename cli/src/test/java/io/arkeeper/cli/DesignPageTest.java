@@ -22,7 +22,7 @@ final class DesignPageTest {
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w+)(?:\\.\\w+\\(\\))?`");
     private static final Pattern COMMAND = Pattern.compile("`arkeeper ([a-z]+)");
     private static final List<String> MODULES =
-            List.of("core", "server", "member", "member-tools", "bundle", "charts", "cli", "system-test");
+            List.of("testing", "core", "server", "member", "member-tools", "bundle", "charts", "cli", "system-test");
     private static final Set<String> OF_CURATOR =
             Set.of("CuratorCache", "PathChildrenCache", "TreeCache", "EnsembleTracker");
 

@@ -40,8 +40,17 @@ final class LauncherIT {
     private static Path checkoutIn(Path folder) throws IOException {
         Files.createDirectories(folder.resolve(".arkeeper-build"));
         Files.copy(CHECKOUT.resolve("arkeeper"), folder.resolve("arkeeper"));
-        for (String name :
-                List.of("bundle", "charts", "cli", "core", "member", "member-tools", "pom.xml", "scripts", "server")) {
+        for (String name : List.of(
+                "bundle",
+                "charts",
+                "cli",
+                "core",
+                "member",
+                "member-tools",
+                "pom.xml",
+                "scripts",
+                "server",
+                "testing")) {
             Files.createSymbolicLink(folder.resolve(name), CHECKOUT.resolve(name));
         }
         Files.createFile(folder.resolve(".arkeeper-build/stamp"));

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.console.RunningConsole;
-import io.arkeeper.cli.testing.Listeners;
 import io.arkeeper.cli.testing.StandInCluster;
 import io.arkeeper.cli.testing.StandInServer;
+import io.arkeeper.testing.Listeners;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

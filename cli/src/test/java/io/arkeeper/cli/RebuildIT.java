@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RebuildIT {
 
     private static final List<String> MODULES =
-            List.of("core", "server", "member", "member-tools", "bundle", "charts", "cli", "system-test");
+            List.of("testing", "core", "server", "member", "member-tools", "bundle", "charts", "cli", "system-test");
     private static final String RESOURCE = "build.txt";
 
     @TempDir

@@ -15,7 +15,7 @@ import io.arkeeper.core.report.ActivityApi.Caller;
 import io.arkeeper.core.report.ApplicationsReport;
 import io.arkeeper.core.report.ApplicationsReport.Refusal;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.UserClients;
+import io.arkeeper.testing.UserClients;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.storage.DatabaseLocator;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
 import io.arkeeper.member.testing.VolumeFaults;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

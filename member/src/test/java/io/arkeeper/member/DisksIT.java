@@ -15,7 +15,7 @@ import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

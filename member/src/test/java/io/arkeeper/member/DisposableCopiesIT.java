@@ -3,9 +3,9 @@ package io.arkeeper.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.member.config.MemberSettings;
-import io.arkeeper.member.testing.SmallDisk;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.SmallDisk;
+import io.arkeeper.testing.TestNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

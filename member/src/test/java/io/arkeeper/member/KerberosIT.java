@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.MemberExit;
 import io.arkeeper.member.testing.MemberProcess;
-import io.arkeeper.member.testing.TestNames;
-import io.arkeeper.member.testing.UserClients;
 import io.arkeeper.testing.Kdc;
 import io.arkeeper.testing.Planted;
+import io.arkeeper.testing.TestNames;
+import io.arkeeper.testing.UserClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.member.server.process.PodCpus;
 import io.arkeeper.member.testing.MemberProcess;
-import io.arkeeper.member.testing.SessionSocket;
-import io.arkeeper.member.testing.TestNames;
-import io.arkeeper.member.testing.TlsProbe;
 import io.arkeeper.testing.MountedSecret;
+import io.arkeeper.testing.SessionSocket;
 import io.arkeeper.testing.TestAuthority;
+import io.arkeeper.testing.TestNames;
+import io.arkeeper.testing.TlsProbe;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;

@@ -3,7 +3,7 @@ package io.arkeeper.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.server.SuperuserOfThisProcess;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ import io.arkeeper.member.storage.DamagedDatabase;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

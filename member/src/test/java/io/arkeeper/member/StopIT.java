@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.membership.GracePeriod;
 import io.arkeeper.member.testing.Electing;
-import io.arkeeper.member.testing.LogLines;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.LogLines;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

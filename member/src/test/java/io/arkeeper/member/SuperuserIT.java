@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.arkeeper.member.testing.MemberProcess;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
-import io.arkeeper.member.testing.UserClients;
 import io.arkeeper.testing.MountedSecret;
+import io.arkeeper.testing.TestNames;
+import io.arkeeper.testing.UserClients;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.member.server.SuperuserOfThisProcess;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;

@@ -2,7 +2,7 @@ package io.arkeeper.bundle.image;
 
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.bundle.testing.Containerd;
+import io.arkeeper.testing.Containerd;
 import io.arkeeper.testing.OtherPrograms;
 import io.arkeeper.testing.Tool;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.arkeeper.bundle.image;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.arkeeper.bundle.testing.Containerd;
 import io.arkeeper.testing.Checkout;
+import io.arkeeper.testing.Containerd;
 import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;

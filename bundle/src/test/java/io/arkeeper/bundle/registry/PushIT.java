@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.bundle.oci.BlobDirectory;
 import io.arkeeper.bundle.oci.Platform;
-import io.arkeeper.bundle.testing.DockerRegistry;
 import io.arkeeper.bundle.testing.FakeRegistry;
 import io.arkeeper.bundle.testing.NoJournal;
 import io.arkeeper.bundle.testing.SampleImage;
+import io.arkeeper.testing.DockerRegistry;
 import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Path;

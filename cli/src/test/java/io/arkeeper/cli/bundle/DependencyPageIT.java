@@ -2,9 +2,9 @@ package io.arkeeper.cli.bundle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.bundle.testing.DockerRegistry;
 import io.arkeeper.bundle.testing.SampleBundle;
 import io.arkeeper.testing.Checkout;
+import io.arkeeper.testing.DockerRegistry;
 import io.arkeeper.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;

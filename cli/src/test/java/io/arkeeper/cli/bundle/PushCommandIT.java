@@ -3,10 +3,10 @@ package io.arkeeper.cli.bundle;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.bundle.testing.DockerRegistry;
 import io.arkeeper.bundle.testing.SampleBundle;
 import io.arkeeper.bundle.testing.SampleImage;
 import io.arkeeper.bundle.trust.Verifier;
+import io.arkeeper.testing.DockerRegistry;
 import io.arkeeper.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;

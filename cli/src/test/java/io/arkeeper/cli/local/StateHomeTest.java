@@ -25,7 +25,8 @@ final class StateHomeTest {
 
     private static final Path HOME = Path.of("/home/ann");
 
-    private final Ports ports = FreePorts.ofMember();
+    private final FreePorts free = FreePorts.ofMember();
+    private final Ports ports = new Ports(free.client(), free.quorum(), free.election(), free.http(), free.control());
 
     @TempDir
     private Path directory;

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.arkeeper.member.testing.MemberProcess;
-import io.arkeeper.member.testing.TestNames;
-import io.arkeeper.member.testing.UserClients;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.TestAuthority;
+import io.arkeeper.testing.TestNames;
 import io.arkeeper.testing.Tool;
+import io.arkeeper.testing.UserClients;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

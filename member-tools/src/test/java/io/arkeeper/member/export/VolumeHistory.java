@@ -7,7 +7,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.server.store.CheckedTxnSnapLog;
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.member.storage.OldFiles;
-import io.arkeeper.member.testing.FileDamage;
+import io.arkeeper.testing.FileDamage;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.server.SuperuserOfThisProcess;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.arkeeper.member.storage.DatabaseRewrite;
 import io.arkeeper.member.storage.DurableFile;
 import io.arkeeper.member.storage.LogStart;
 import io.arkeeper.member.storage.SampleDatabase;
-import io.arkeeper.member.testing.SmallDisk;
+import io.arkeeper.testing.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.member.common.DiskFailures;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.arkeeper.member.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.member.testing.SmallDisk;
+import io.arkeeper.testing.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -7,11 +7,11 @@ import static org.apache.zookeeper.ZooDefs.Ids.READ_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.arkeeper.member.testing.DigestLogin;
 import io.arkeeper.member.testing.MemberProcess;
-import io.arkeeper.member.testing.SessionSocket;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.DigestLogin;
 import io.arkeeper.testing.MountedSecret;
+import io.arkeeper.testing.SessionSocket;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,19 +1,19 @@
 package io.arkeeper.member.hostile;
 
-import static io.arkeeper.member.testing.PeerMessages.UNKNOWN_ID;
-import static io.arkeeper.member.testing.PeerMessages.electionOpening;
-import static io.arkeeper.member.testing.PeerMessages.notification;
+import static io.arkeeper.testing.PeerMessages.UNKNOWN_ID;
+import static io.arkeeper.testing.PeerMessages.electionOpening;
+import static io.arkeeper.testing.PeerMessages.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.server.credentials.TlsSettings;
 import io.arkeeper.member.server.credentials.TlsSettings.ClientAuth;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
-import io.arkeeper.member.testing.TlsProbe;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.TestAuthority;
 import io.arkeeper.testing.TestAuthority.Issued;
+import io.arkeeper.testing.TestNames;
+import io.arkeeper.testing.TlsProbe;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.member.testing.Electing;
-import io.arkeeper.member.testing.LogLines;
-import io.arkeeper.member.testing.PeerMessages;
 import io.arkeeper.member.testing.TestMember;
+import io.arkeeper.testing.LogLines;
+import io.arkeeper.testing.PeerMessages;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;

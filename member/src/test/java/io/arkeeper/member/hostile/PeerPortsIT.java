@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.member.testing.PeerMessages;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.PeerMessages;
+import io.arkeeper.testing.TestNames;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.server.credentials.AuthSettings;
-import io.arkeeper.member.testing.DigestLogin;
-import io.arkeeper.member.testing.PeerMessages;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.DigestLogin;
 import io.arkeeper.testing.MountedSecret;
+import io.arkeeper.testing.PeerMessages;
+import io.arkeeper.testing.TestNames;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.testing.MemberProcess;
-import io.arkeeper.member.testing.SessionSocket;
-import io.arkeeper.member.testing.TestNames;
-import io.arkeeper.member.testing.TlsProbe;
 import io.arkeeper.testing.MountedSecret;
+import io.arkeeper.testing.SessionSocket;
 import io.arkeeper.testing.TestAuthority;
+import io.arkeeper.testing.TestNames;
+import io.arkeeper.testing.TlsProbe;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;

@@ -8,7 +8,7 @@ import io.arkeeper.member.server.credentials.TlsSettings;
 import io.arkeeper.member.server.credentials.TlsSettings.ClientAuth;
 import io.arkeeper.member.testing.MemberProcess;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.member.testing.MemberProcess;
-import io.arkeeper.member.testing.SessionSocket;
-import io.arkeeper.member.testing.TestNames;
 import io.arkeeper.testing.ManualPage;
+import io.arkeeper.testing.SessionSocket;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

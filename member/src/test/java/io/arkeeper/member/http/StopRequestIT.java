@@ -3,7 +3,7 @@ package io.arkeeper.member.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.MemberIdentity;
 import io.arkeeper.core.Role;
 import io.arkeeper.core.Seat;
-import io.arkeeper.member.testing.LogLines;
+import io.arkeeper.testing.LogLines;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.arkeeper.core.Ports;
 import io.arkeeper.core.Topology;
 import io.arkeeper.core.forming.PeerStatement;
 import io.arkeeper.member.common.Loopback;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

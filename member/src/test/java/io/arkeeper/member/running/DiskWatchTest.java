@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.member.status.CurrentStatus;
-import io.arkeeper.member.testing.LogLines;
+import io.arkeeper.testing.LogLines;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

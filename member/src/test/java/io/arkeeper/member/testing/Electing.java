@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.membership.GracePeriod;
 import io.arkeeper.member.config.MemberSettings;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

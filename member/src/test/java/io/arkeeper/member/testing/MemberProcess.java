@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.Main;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

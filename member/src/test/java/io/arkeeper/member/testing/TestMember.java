@@ -27,6 +27,7 @@ import io.arkeeper.member.metrics.Metrics;
 import io.arkeeper.member.running.MemberParts;
 import io.arkeeper.member.server.credentials.AuthSettings;
 import io.arkeeper.member.server.credentials.TlsSettings;
+import io.arkeeper.testing.SnapshotThreads;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

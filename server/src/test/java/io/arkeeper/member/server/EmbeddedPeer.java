@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.server.peer.PeerOptions;
 import io.arkeeper.member.testing.NoForeignEnsembles;
-import io.arkeeper.member.testing.SessionSocket;
-import io.arkeeper.member.testing.SnapshotThreads;
 import io.arkeeper.member.testing.TestPeers;
+import io.arkeeper.testing.SessionSocket;
+import io.arkeeper.testing.SnapshotThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

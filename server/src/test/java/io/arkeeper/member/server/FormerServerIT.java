@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.server.login.Superuser;
-import io.arkeeper.member.testing.SessionSocket;
+import io.arkeeper.testing.SessionSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.server.login.Superuser;
-import io.arkeeper.member.testing.PeerMessages;
+import io.arkeeper.testing.PeerMessages;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.disk.EphemeralLimit;
 import io.arkeeper.member.storage.LogHoles.Hole;
-import io.arkeeper.member.testing.SmallDisk;
+import io.arkeeper.testing.SmallDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;

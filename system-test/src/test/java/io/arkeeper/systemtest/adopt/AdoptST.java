@@ -1,10 +1,5 @@
 package io.arkeeper.systemtest.adopt;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.MajorityRestart;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static io.arkeeper.systemtest.adopt.TestAdoption.WAITS;
 import static io.arkeeper.systemtest.adopt.TestAdoption.ended;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +11,11 @@ import io.arkeeper.core.adopt.AdoptionState;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.Coverage;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.MajorityRestart;
 import io.arkeeper.systemtest.harness.RunningProgram;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.testing.ManualPage;
 import io.arkeeper.testing.TestAuthority;
 import java.io.IOException;

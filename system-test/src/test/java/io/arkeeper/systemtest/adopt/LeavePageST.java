@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.adopt;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.member.testing.SessionSocket;
+import io.arkeeper.systemtest.harness.LocalShell;
 import io.arkeeper.testing.ManualPage;
+import io.arkeeper.testing.SessionSocket;
 import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.net.HttpURLConnection;

@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.adopt;
 
-import io.arkeeper.systemtest.harness.QuickMember;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.harness.QuickMember;
 import io.arkeeper.systemtest.harness.RunningProgram;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,7 @@
 package io.arkeeper.systemtest.applications;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.MetricsPage;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-import io.arkeeper.systemtest.replication.HeldConnectionsST;
-
-import static io.arkeeper.systemtest.harness.TestEnsemble.DEADLINE;
 import static io.arkeeper.systemtest.applications.Client.PASSWORD;
+import static io.arkeeper.systemtest.harness.TestEnsemble.DEADLINE;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.CREATOR_ALL_ACL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,9 +10,14 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.member.testing.SessionSocket;
-import io.arkeeper.member.testing.SessionSocket.Answer;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.MetricsPage;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
+import io.arkeeper.systemtest.replication.HeldConnectionsST;
 import io.arkeeper.systemtest.secrets.SaslUser;
+import io.arkeeper.testing.SessionSocket;
+import io.arkeeper.testing.SessionSocket.Answer;
 import io.arkeeper.testing.TestAuthority;
 import io.arkeeper.testing.TestAuthority.Issued;
 import java.io.IOException;

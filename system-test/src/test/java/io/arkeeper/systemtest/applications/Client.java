@@ -1,7 +1,7 @@
 package io.arkeeper.systemtest.applications;
 
 import io.arkeeper.core.application.Application;
-import io.arkeeper.member.testing.SessionSocket;
+import io.arkeeper.testing.SessionSocket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.application.Applications;
-import io.arkeeper.member.testing.SessionSocket;
-import io.arkeeper.member.testing.SessionSocket.Answer;
 import io.arkeeper.systemtest.applications.Attempt.Kind;
+import io.arkeeper.testing.SessionSocket;
+import io.arkeeper.testing.SessionSocket.Answer;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.backup;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +9,8 @@ import io.arkeeper.core.backup.RestoreOrder;
 import io.arkeeper.core.backup.RestoreStart;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.disk.RestoreFiles;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,10 +1,5 @@
 package io.arkeeper.systemtest.backup;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.MajorityRestart;
-import io.arkeeper.systemtest.harness.MetricsPage;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -18,6 +13,10 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.adopt.OldEnsemble;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.MajorityRestart;
+import io.arkeeper.systemtest.harness.MetricsPage;
 import io.arkeeper.testing.JsonFields;
 import io.arkeeper.testing.ManualPage;
 import io.arkeeper.testing.S3Server;

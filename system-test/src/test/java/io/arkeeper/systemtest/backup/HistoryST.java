@@ -1,9 +1,5 @@
 package io.arkeeper.systemtest.backup;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.ReleasedMember;
-import io.arkeeper.systemtest.upgrade.ReleaseUpgradeST;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -15,7 +11,10 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.member.testing.SessionSocket;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.ReleasedMember;
+import io.arkeeper.systemtest.upgrade.ReleaseUpgradeST;
+import io.arkeeper.testing.SessionSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

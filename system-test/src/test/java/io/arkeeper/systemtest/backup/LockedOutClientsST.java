@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.backup;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.backup;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.LocalShell;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.ManualPage;
 import java.io.IOException;

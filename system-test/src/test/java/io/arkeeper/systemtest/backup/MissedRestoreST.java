@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.backup;
 
-import io.arkeeper.systemtest.harness.FrozenProcesses;
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.FrozenProcesses;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.backup;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.identity.BackupOwner;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

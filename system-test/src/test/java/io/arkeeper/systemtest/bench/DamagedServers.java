@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
-import io.arkeeper.systemtest.harness.ZnodeDump;
 import io.arkeeper.systemtest.bench.SupervisedServer.Probe;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

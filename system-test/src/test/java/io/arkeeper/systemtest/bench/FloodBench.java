@@ -1,7 +1,7 @@
 package io.arkeeper.systemtest.bench;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
 import io.arkeeper.systemtest.bench.Ensemble.Setup;
+import io.arkeeper.systemtest.disk.SlowFsync;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

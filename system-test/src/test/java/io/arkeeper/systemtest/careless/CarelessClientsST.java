@@ -1,14 +1,5 @@
 package io.arkeeper.systemtest.careless;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
-import io.arkeeper.systemtest.harness.EnsembleDiagnosis;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.QuickMember;
-import io.arkeeper.systemtest.harness.ReleasedMember;
-import io.arkeeper.systemtest.harness.ServedClients;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +8,14 @@ import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.core.HeapShares;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.EnsembleDiagnosis;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.QuickMember;
+import io.arkeeper.systemtest.harness.ReleasedMember;
+import io.arkeeper.systemtest.harness.ServedClients;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.hostile.Footprint;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.ClientFiles;

@@ -2,7 +2,7 @@ package io.arkeeper.systemtest.careless;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arkeeper.member.testing.SessionSocket;
+import io.arkeeper.testing.SessionSocket;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.arkeeper.systemtest.careless;
 
-import io.arkeeper.member.testing.SessionSocket;
 import io.arkeeper.testing.ClientFiles;
+import io.arkeeper.testing.SessionSocket;
 import java.io.IOException;
 import java.util.Optional;
 import javax.net.SocketFactory;

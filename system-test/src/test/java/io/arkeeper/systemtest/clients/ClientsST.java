@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.clients;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.Tool;
 import java.nio.file.Path;

@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.clients;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.ManualPage;
 import io.arkeeper.testing.Tool;

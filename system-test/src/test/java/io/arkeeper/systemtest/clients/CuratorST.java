@@ -1,10 +1,9 @@
 package io.arkeeper.systemtest.clients;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

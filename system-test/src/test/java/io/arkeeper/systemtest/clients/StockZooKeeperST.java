@@ -1,10 +1,9 @@
 package io.arkeeper.systemtest.clients;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.hostile.Malformed;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,9 +1,8 @@
 package io.arkeeper.systemtest.clients;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

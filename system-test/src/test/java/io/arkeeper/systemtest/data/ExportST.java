@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.data;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.data;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static io.arkeeper.systemtest.data.RandomTree.ITEMS;
 import static io.arkeeper.systemtest.data.RandomTree.QUEUE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -16,6 +14,7 @@ import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.data.RandomTree.Znode;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.data;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.LocalShell;
 import io.arkeeper.testing.ManualPage;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.data;
 
-import io.arkeeper.systemtest.harness.PodsDrill;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -26,6 +23,8 @@ import io.arkeeper.core.data.Match;
 import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.data.ZnodeDetails;
 import io.arkeeper.core.data.ZnodeSize;
+import io.arkeeper.systemtest.harness.PodsDrill;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.testing.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;

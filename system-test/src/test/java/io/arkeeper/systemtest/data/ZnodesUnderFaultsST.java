@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.data;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +8,8 @@ import io.arkeeper.cli.operation.data.Sizes;
 import io.arkeeper.cli.operation.data.Znodes;
 import io.arkeeper.core.data.Subtree;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.differential;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static io.arkeeper.systemtest.differential.Comparison.Disruption.CLOSE_SESSION;
 import static io.arkeeper.systemtest.differential.Comparison.Disruption.EXPIRE_SESSION;
 import static io.arkeeper.systemtest.differential.Comparison.Disruption.KILL_LEADER;
@@ -12,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.systemtest.bench.PlainServers;
 import io.arkeeper.systemtest.differential.Comparison.Disruption;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.TestAuthority;

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.disk;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
@@ -11,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.member.storage.DatabaseFiles;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

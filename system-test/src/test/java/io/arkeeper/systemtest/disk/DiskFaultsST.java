@@ -1,12 +1,11 @@
 package io.arkeeper.systemtest.disk;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

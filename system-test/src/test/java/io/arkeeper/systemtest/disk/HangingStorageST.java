@@ -1,9 +1,5 @@
 package io.arkeeper.systemtest.disk;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +7,9 @@ import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.report.DatabaseFacts;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.disk;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +7,8 @@ import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.SnapshotWriter;
 import io.arkeeper.member.testing.VolumeFaults;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

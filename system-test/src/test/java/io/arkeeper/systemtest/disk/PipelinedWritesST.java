@@ -1,12 +1,11 @@
 package io.arkeeper.systemtest.disk;
 
-import io.arkeeper.systemtest.harness.MetricsPage;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.MetricsPage;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.zookeeper.CreateMode;

@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.disk;
 
-import io.arkeeper.systemtest.harness.ServedClients;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.systemtest.careless.Ballast;
 import io.arkeeper.systemtest.careless.ClientPort;
+import io.arkeeper.systemtest.harness.ServedClients;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -26,7 +26,8 @@ public final class Children {
     }
 
     /** The zxid that created the newest child. */
-    public static long lastZxid(String servers, String parent) throws IOException, KeeperException, InterruptedException {
+    public static long lastZxid(String servers, String parent)
+            throws IOException, KeeperException, InterruptedException {
         try (ZooKeeper client = TestEnsemble.connect(servers)) {
             client.sync(parent);
             return client.exists(parent, false).getPzxid();

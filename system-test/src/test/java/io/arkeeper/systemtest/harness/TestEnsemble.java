@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.harness;
 
-import io.arkeeper.systemtest.disk.SmallVolumes;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +23,7 @@ import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.DatabaseLocator;
 import io.arkeeper.member.storage.Layout;
+import io.arkeeper.systemtest.disk.SmallVolumes;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.TestAuthority.Issued;
 import io.arkeeper.testing.Tool;

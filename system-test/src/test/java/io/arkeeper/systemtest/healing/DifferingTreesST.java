@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.healing;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.CreateMode.EPHEMERAL;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
@@ -12,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.member.testing.VolumeFaults;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.healing;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +9,8 @@ import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.member.testing.VolumeFaults;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Comparator;

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.healing;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,8 +8,10 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.DatabaseFiles.Named;
-import io.arkeeper.member.testing.FileDamage;
 import io.arkeeper.member.testing.VolumeFaults;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.testing.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.healing;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
@@ -13,6 +11,7 @@ import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.DatabaseLocator;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

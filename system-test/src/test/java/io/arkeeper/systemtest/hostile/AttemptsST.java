@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.hostile;
 
-import io.arkeeper.systemtest.harness.MetricsPage;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.local.PodStatus;
+import io.arkeeper.systemtest.harness.MetricsPage;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.testing.TestAuthority;
 import java.io.IOException;
 import java.io.OutputStream;

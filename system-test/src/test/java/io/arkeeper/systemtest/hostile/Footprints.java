@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.hostile;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.local.PodStatus;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,12 +1,11 @@
 package io.arkeeper.systemtest.hostile;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.hostile.NormalClient.Latency;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,9 +1,5 @@
 package io.arkeeper.systemtest.hostile;
 
-import io.arkeeper.systemtest.harness.MetricsPage;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TlsWriter;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +7,9 @@ import io.arkeeper.cli.ensemble.MemberReports;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
+import io.arkeeper.systemtest.harness.MetricsPage;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TlsWriter;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.TestAuthority;
 import io.arkeeper.testing.TestAuthority.Issued;

@@ -2,7 +2,6 @@ package io.arkeeper.systemtest.kube;
 
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.harness.RunningProgram;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

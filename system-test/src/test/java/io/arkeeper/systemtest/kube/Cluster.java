@@ -1,7 +1,6 @@
 package io.arkeeper.systemtest.kube;
 
 import io.arkeeper.systemtest.harness.Program;
-
 import io.arkeeper.testing.ClusterRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;

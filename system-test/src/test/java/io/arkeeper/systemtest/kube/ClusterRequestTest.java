@@ -1,9 +1,8 @@
 package io.arkeeper.systemtest.kube;
 
-import io.arkeeper.systemtest.harness.Program;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.testing.ClusterRequest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,9 @@
 package io.arkeeper.systemtest.kube;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.harness.RunningProgram;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,9 @@
 package io.arkeeper.systemtest.kube;
 
-import io.arkeeper.systemtest.harness.Program;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.testing.Checkout;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +28,8 @@ public record Namespace(Cluster cluster, String name) implements AutoCloseable {
             """;
 
     /** The same for {@code --set}. */
-    public static final String SMALL_SET = "heap=192m,storage=1Gi,resources.requests.cpu=50m,resources.requests.memory=320Mi";
+    public static final String SMALL_SET =
+            "heap=192m,storage=1Gi,resources.requests.cpu=50m,resources.requests.memory=320Mi";
 
     /** Installs and waits until all members serve. */
     public void install(String release, String... values) {

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.limits;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.systemtest.applications.Client;
 import io.arkeeper.systemtest.careless.Ballast;
 import io.arkeeper.systemtest.careless.ClientPort;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

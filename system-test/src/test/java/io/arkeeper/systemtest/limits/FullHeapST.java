@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.limits;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.local.PodStatus;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalInt;

@@ -1,10 +1,5 @@
 package io.arkeeper.systemtest.limits;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
-import io.arkeeper.systemtest.harness.QuickMember;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.systemtest.bench.PlainServers;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.QuickMember;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

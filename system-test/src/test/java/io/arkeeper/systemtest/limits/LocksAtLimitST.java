@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.limits;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static io.arkeeper.systemtest.limits.FullEnsemble.HOME;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.limits.FullEnsemble.Limit;
 import java.nio.file.Path;
 import java.util.ArrayList;

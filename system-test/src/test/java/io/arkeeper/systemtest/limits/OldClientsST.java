@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.limits;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.arkeeper.systemtest.careless.Ballast;
 import io.arkeeper.systemtest.careless.ClientPort;
 import io.arkeeper.systemtest.careless.OldJavaClient;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.OtherPrograms;
 import io.arkeeper.testing.Tool;

@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.limits;
 
-import io.arkeeper.systemtest.harness.MetricsPage;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.MetricsPage;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.hostile.Attacker;
 import io.arkeeper.systemtest.hostile.Malformed;
 import io.arkeeper.systemtest.hostile.NormalClient;

@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.limits;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static io.arkeeper.systemtest.limits.FullEnsemble.HOME;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -9,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

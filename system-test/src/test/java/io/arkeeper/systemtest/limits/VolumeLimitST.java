@@ -1,11 +1,5 @@
 package io.arkeeper.systemtest.limits;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
-import io.arkeeper.systemtest.disk.SmallVolumes;
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +8,11 @@ import io.arkeeper.cli.local.release.ReleaseReader;
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.disk.SmallVolumes;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

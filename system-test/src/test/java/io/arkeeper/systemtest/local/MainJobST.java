@@ -1,10 +1,8 @@
 package io.arkeeper.systemtest.local;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.core.Ports;
+import io.arkeeper.systemtest.harness.LocalShell;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.FreePorts;
 import io.arkeeper.testing.ManualPage;
@@ -45,7 +43,7 @@ final class MainJobST {
         }
     }
 
-    private static String values(Ports ports) {
+    private static String values(FreePorts ports) {
         return "clientPort=%s,serverPort=%s,leaderElectionPort=%s,httpPort=%s,controlPort=%s"
                 .formatted(ports.client(), ports.quorum(), ports.election(), ports.http(), ports.control());
     }

@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.membership;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,8 +1,5 @@
 package io.arkeeper.systemtest.membership;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +11,8 @@ import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.ActivityApi;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

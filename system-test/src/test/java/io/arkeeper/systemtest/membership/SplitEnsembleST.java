@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.membership;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.systemtest.harness.Children;
 import io.arkeeper.systemtest.harness.LocalShell;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.harness.ZnodeDump;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.arkeeper.core.ServerRole;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -1,10 +1,9 @@
 package io.arkeeper.systemtest.membership;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.nio.file.Path;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;

@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.monitoring;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.systemtest.bench.PlainServers;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.ClientFiles;
 import io.arkeeper.testing.TestAuthority;

@@ -1,10 +1,9 @@
 package io.arkeeper.systemtest.monitoring;
 
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.Tool;
 import java.nio.file.Files;

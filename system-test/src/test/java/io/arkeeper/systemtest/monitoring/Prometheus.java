@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.monitoring;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.testing.OtherPrograms;
 import java.io.IOException;
 import java.net.InetAddress;

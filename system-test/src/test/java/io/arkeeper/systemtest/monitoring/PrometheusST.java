@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.monitoring;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.local.release.ReleaseReader;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,5 @@
 package io.arkeeper.systemtest.network;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestPods;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -11,6 +7,9 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.io.AtomicFile;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestPods;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,5 @@
 package io.arkeeper.systemtest.network;
 
-import io.arkeeper.systemtest.harness.PodsDrill;
-import io.arkeeper.systemtest.harness.QuickMember;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -12,6 +7,10 @@ import io.arkeeper.cli.local.PodNetwork;
 import io.arkeeper.cli.operation.drill.DrillResult;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.io.AtomicFile;
+import io.arkeeper.systemtest.harness.PodsDrill;
+import io.arkeeper.systemtest.harness.QuickMember;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,5 @@
 package io.arkeeper.systemtest.network;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestPods;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +11,10 @@ import io.arkeeper.cli.local.PodNetwork;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.LoadReport;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestPods;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.io.InputStream;

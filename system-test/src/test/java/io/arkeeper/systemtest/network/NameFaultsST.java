@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.network;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,5 @@
 package io.arkeeper.systemtest.power;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-import io.arkeeper.systemtest.harness.ZnodeDump;
-
 import static io.arkeeper.systemtest.power.Breakpoint.Call.AFTER_DELETE;
 import static io.arkeeper.systemtest.power.Breakpoint.Call.AFTER_RENAME;
 import static io.arkeeper.systemtest.power.Breakpoint.Call.BEFORE_RENAME;
@@ -15,6 +10,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.systemtest.bench.Znodes;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.recipes;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
-import io.arkeeper.systemtest.harness.EnsembleDiagnosis;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.HeapShares;
 import io.arkeeper.systemtest.bench.PlainServers;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.EnsembleDiagnosis;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.recipes.RecipeRun.Fault;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;

@@ -1,20 +1,19 @@
 package io.arkeeper.systemtest.replication;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.arkeeper.core.MemberId;
-import io.arkeeper.member.testing.SessionSocket;
 import io.arkeeper.systemtest.bench.PlainServers;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
 import io.arkeeper.testing.Checkout;
+import io.arkeeper.testing.SessionSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

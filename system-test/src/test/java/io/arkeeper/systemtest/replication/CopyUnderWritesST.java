@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.replication;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.systemtest.bench.Znodes;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,20 +1,19 @@
 package io.arkeeper.systemtest.replication;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import io.arkeeper.systemtest.disk.SlowFsync;
 import io.arkeeper.systemtest.harness.IdleWatcher;
 import io.arkeeper.systemtest.harness.MetricsPage;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestPods;
 import io.arkeeper.systemtest.harness.TestRelease;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
-
-import io.arkeeper.member.testing.SessionSocket;
 import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;
+import io.arkeeper.testing.SessionSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;

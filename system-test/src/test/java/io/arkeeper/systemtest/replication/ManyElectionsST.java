@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.replication;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.core.ServerRole;
 import io.arkeeper.systemtest.harness.IdleWatcher;
 import io.arkeeper.systemtest.harness.MetricsPage;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.arkeeper.core.ServerRole;
 import io.arkeeper.systemtest.hostile.Footprint;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,5 @@
 package io.arkeeper.systemtest.replication;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
-import io.arkeeper.systemtest.harness.HeavyWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static io.arkeeper.systemtest.replication.LockHolders.DISCONNECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +10,10 @@ import io.arkeeper.core.Cause;
 import io.arkeeper.core.MemberId;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.HeavyWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;
 import io.arkeeper.systemtest.network.NetworkUnavailable;

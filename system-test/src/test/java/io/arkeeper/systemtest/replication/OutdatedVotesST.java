@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.replication;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.ZnodeDump;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

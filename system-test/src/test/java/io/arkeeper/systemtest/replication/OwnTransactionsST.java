@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.replication;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.local.release.ReleaseReader;
-import io.arkeeper.member.testing.SessionSocket;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
+import io.arkeeper.testing.SessionSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

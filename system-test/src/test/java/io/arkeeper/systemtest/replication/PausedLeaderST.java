@@ -1,16 +1,15 @@
 package io.arkeeper.systemtest.replication;
 
-import io.arkeeper.systemtest.disk.SlowFsync;
-import io.arkeeper.systemtest.harness.IdleWatcher;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.member.testing.SessionSocket;
+import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.IdleWatcher;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
+import io.arkeeper.testing.SessionSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

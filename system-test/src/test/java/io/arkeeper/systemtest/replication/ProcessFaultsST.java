@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.replication;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.ServerRole;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

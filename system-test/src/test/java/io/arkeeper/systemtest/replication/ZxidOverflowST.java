@@ -1,10 +1,5 @@
 package io.arkeeper.systemtest.replication;
 
-import io.arkeeper.systemtest.harness.CheckedWrites;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +8,10 @@ import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.release.ReleaseReader;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

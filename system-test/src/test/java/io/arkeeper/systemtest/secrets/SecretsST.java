@@ -1,9 +1,5 @@
 package io.arkeeper.systemtest.secrets;
 
-import io.arkeeper.systemtest.harness.MetricsPage;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -18,6 +14,9 @@ import io.arkeeper.cli.local.Instance;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.cli.local.ProcessId;
 import io.arkeeper.cli.local.Subnet;
+import io.arkeeper.systemtest.harness.MetricsPage;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.hostile.Attacker;
 import io.arkeeper.systemtest.hostile.Target;
 import io.arkeeper.systemtest.hostile.TlsCaller;

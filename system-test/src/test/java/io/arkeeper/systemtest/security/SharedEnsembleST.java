@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.security;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
@@ -9,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.zookeeper.KeeperException.NoAuthException;

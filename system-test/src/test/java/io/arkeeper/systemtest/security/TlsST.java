@@ -1,7 +1,5 @@
 package io.arkeeper.systemtest.security;
 
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +9,7 @@ import io.arkeeper.cli.ensemble.MemberReports;
 import io.arkeeper.cli.local.PodStatus;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.report.TlsReport;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

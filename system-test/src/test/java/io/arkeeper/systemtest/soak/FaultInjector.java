@@ -2,9 +2,9 @@ package io.arkeeper.systemtest.soak;
 
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.systemtest.harness.HeavyWrites;
 import io.arkeeper.systemtest.disk.SlowFsync;
 import io.arkeeper.systemtest.disk.SmallVolumes;
+import io.arkeeper.systemtest.harness.HeavyWrites;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.network.Link;
 import io.arkeeper.systemtest.network.NamespaceNetwork;

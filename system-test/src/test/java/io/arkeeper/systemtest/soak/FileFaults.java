@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.member.storage.DatabaseFiles;
-import io.arkeeper.member.testing.FileDamage;
-import io.arkeeper.member.testing.FileDamage.Kind;
 import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.testing.FileDamage;
+import io.arkeeper.testing.FileDamage.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

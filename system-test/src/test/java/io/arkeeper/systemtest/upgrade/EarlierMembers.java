@@ -2,7 +2,6 @@ package io.arkeeper.systemtest.upgrade;
 
 import io.arkeeper.systemtest.harness.ReleasedMember;
 import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,15 +1,14 @@
 package io.arkeeper.systemtest.upgrade;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-import io.arkeeper.systemtest.harness.ZnodeDump;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.io.Directories;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;

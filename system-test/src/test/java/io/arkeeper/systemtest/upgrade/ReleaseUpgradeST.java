@@ -1,5 +1,10 @@
 package io.arkeeper.systemtest.upgrade;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.arkeeper.core.database.Zxid;
+import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.disk.SmallVolumes;
 import io.arkeeper.systemtest.harness.CheckedWrites;
 import io.arkeeper.systemtest.harness.IdleWatcher;
@@ -7,13 +12,7 @@ import io.arkeeper.systemtest.harness.LocalShell;
 import io.arkeeper.systemtest.harness.ReleasedMember;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
-import io.arkeeper.core.database.Zxid;
-import io.arkeeper.core.report.MemberReport;
-import io.arkeeper.member.testing.SessionSocket;
+import io.arkeeper.testing.SessionSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members of a released commit are replaced one after another, as a StatefulSet does it, while a client writes. */
-@Tag("internet") public // fetches the libraries of the released member
+@Tag("internet")
+public // fetches the libraries of the released member
 final class ReleaseUpgradeST {
 
     /** Has ZooKeeper 3.9.5; its volumes and the messages between its members have format 1. */

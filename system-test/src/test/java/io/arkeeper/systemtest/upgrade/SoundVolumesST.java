@@ -1,12 +1,5 @@
 package io.arkeeper.systemtest.upgrade;
 
-import io.arkeeper.systemtest.disk.SmallVolumes;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.ReleasedMember;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-import io.arkeeper.systemtest.harness.ZnodeDump;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +8,12 @@ import io.arkeeper.core.io.Directories;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.adopt.OldEnsemble;
 import io.arkeeper.systemtest.bench.Znodes;
+import io.arkeeper.systemtest.disk.SmallVolumes;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.ReleasedMember;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

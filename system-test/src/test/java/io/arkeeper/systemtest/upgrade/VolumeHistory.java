@@ -1,9 +1,5 @@
 package io.arkeeper.systemtest.upgrade;
 
-import io.arkeeper.systemtest.harness.FrozenProcesses;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.ZnodeDump;
-
 import static io.arkeeper.systemtest.upgrade.EarlierServers.ALL;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.io.Directories;
+import io.arkeeper.systemtest.harness.FrozenProcesses;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,14 @@
 package io.arkeeper.systemtest.volumes;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

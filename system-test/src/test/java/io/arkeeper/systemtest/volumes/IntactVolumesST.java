@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.volumes;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.RecordFile;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.RecordFile;
+import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,5 @@
 package io.arkeeper.systemtest.volumes;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-import io.arkeeper.systemtest.harness.ZnodeDump;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.failure.ExitCode;
@@ -14,6 +8,11 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

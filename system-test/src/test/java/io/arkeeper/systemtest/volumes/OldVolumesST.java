@@ -1,12 +1,5 @@
 package io.arkeeper.systemtest.volumes;
 
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.RecordFile;
-import io.arkeeper.systemtest.harness.TestEnsemble;
-import io.arkeeper.systemtest.harness.TestRelease;
-import io.arkeeper.systemtest.harness.ZnodeDump;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +8,12 @@ import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleConfig;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.RecordFile;
+import io.arkeeper.systemtest.harness.TestEnsemble;
+import io.arkeeper.systemtest.harness.TestRelease;
+import io.arkeeper.systemtest.harness.ZnodeDump;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

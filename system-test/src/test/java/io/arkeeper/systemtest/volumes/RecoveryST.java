@@ -1,11 +1,5 @@
 package io.arkeeper.systemtest.volumes;
 
-import io.arkeeper.systemtest.disk.FailingDisk;
-import io.arkeeper.systemtest.disk.SmallVolumes;
-import io.arkeeper.systemtest.harness.Children;
-import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.MajorityRestart;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +9,11 @@ import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.member.testing.VolumeFaults;
+import io.arkeeper.systemtest.disk.FailingDisk;
+import io.arkeeper.systemtest.disk.SmallVolumes;
+import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.MajorityRestart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

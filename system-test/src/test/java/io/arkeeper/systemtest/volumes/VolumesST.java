@@ -1,12 +1,11 @@
 package io.arkeeper.systemtest.volumes;
 
-import io.arkeeper.systemtest.harness.LocalShell;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.report.MemberReport;
+import io.arkeeper.systemtest.harness.LocalShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

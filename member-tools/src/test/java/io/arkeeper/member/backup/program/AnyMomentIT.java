@@ -17,7 +17,7 @@ import io.arkeeper.member.backup.store.FolderStore;
 import io.arkeeper.member.storage.ByteSink;
 import io.arkeeper.member.storage.TreeExport;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.arkeeper.core.backup.ProgramLine;
 import io.arkeeper.member.config.MemberSettings;
 import io.arkeeper.member.disk.DiskPaths;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpRequest;

@@ -24,7 +24,7 @@ import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.PresentData;
 import io.arkeeper.member.backup.Archiver;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

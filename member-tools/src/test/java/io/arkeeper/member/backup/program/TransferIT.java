@@ -18,7 +18,7 @@ import io.arkeeper.member.client.ControlPort;
 import io.arkeeper.member.storage.ReplayedTree.Znode;
 import io.arkeeper.member.storage.ZnodeKind;
 import io.arkeeper.member.testing.TestMember;
-import io.arkeeper.member.testing.TestNames;
+import io.arkeeper.testing.TestNames;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.arkeeper.core.backup.BackupTarget;
 import io.arkeeper.member.config.S3Settings;
-import io.arkeeper.member.testing.SmallDisk;
-import io.arkeeper.member.testing.TestNames;
 import io.arkeeper.testing.MountedSecret;
 import io.arkeeper.testing.S3Server;
+import io.arkeeper.testing.SmallDisk;
 import io.arkeeper.testing.TestAuthority;
+import io.arkeeper.testing.TestNames;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.arkeeper.core.database.DatabaseState;
 import io.arkeeper.member.storage.DatabaseFiles;
-import io.arkeeper.member.testing.SmallDisk;
+import io.arkeeper.testing.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

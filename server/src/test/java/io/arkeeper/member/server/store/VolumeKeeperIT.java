@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.disk.DiskSpace;
 import io.arkeeper.member.storage.DatabaseFiles;
-import io.arkeeper.member.testing.SmallDisk;
+import io.arkeeper.testing.SmallDisk;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.testing.NoForeignEnsembles;
-import io.arkeeper.member.testing.PeerMessages;
 import io.arkeeper.member.testing.TestPeers;
+import io.arkeeper.testing.PeerMessages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

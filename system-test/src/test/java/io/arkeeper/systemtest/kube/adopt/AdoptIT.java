@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.kube.adopt;
 
+import static io.arkeeper.systemtest.kube.MigratePage.block;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.systemtest.kube.MigratePage;
 import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.systemtest.kube.OldChart;
 import io.arkeeper.systemtest.kube.Writer;
-
-import static io.arkeeper.systemtest.kube.MigratePage.block;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.kube.adopt;
 
-import io.arkeeper.systemtest.kube.MigratePage;
-import io.arkeeper.systemtest.kube.OldChart;
-import io.arkeeper.systemtest.kube.Writer;
-
 import static io.arkeeper.systemtest.kube.MigratePage.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.kube.MigratePage;
+import io.arkeeper.systemtest.kube.OldChart;
+import io.arkeeper.systemtest.kube.Writer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

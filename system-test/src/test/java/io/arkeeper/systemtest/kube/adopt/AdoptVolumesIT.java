@@ -1,12 +1,11 @@
 package io.arkeeper.systemtest.kube.adopt;
 
-import io.arkeeper.systemtest.kube.MigratePage;
-import io.arkeeper.systemtest.kube.Namespace;
-import io.arkeeper.systemtest.kube.OldChart;
-
 import static io.arkeeper.systemtest.kube.MigratePage.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.kube.MigratePage;
+import io.arkeeper.systemtest.kube.Namespace;
+import io.arkeeper.systemtest.kube.OldChart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,10 +1,9 @@
 package io.arkeeper.systemtest.kube.adopt;
 
-import io.arkeeper.systemtest.kube.Namespace;
-import io.arkeeper.systemtest.kube.Writer;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.kube.Namespace;
+import io.arkeeper.systemtest.kube.Writer;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 

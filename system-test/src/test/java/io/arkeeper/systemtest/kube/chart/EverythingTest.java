@@ -154,7 +154,8 @@ final class EverythingTest {
     }
 
     private static String source(String test) {
-        try (Stream<Path> files = Files.walk(Path.of("src/test/java/io/arkeeper/systemtest/kube"))) {
+        try (Stream<Path> files =
+                Stream.concat(Files.walk(Path.of("src/test/java")), Files.walk(Path.of("../cli/src/test/java")))) {
             return files.filter(file -> file.endsWith(test + ".java"))
                     .map(EverythingTest::read)
                     .map(EverythingTest::withItsPage)

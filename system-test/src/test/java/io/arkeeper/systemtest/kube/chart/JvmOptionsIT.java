@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.kube.chart;
 
+import static io.arkeeper.systemtest.kube.Namespace.SMALL;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.kube.Arkeeper;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.Namespace;
-
-import static io.arkeeper.systemtest.kube.Namespace.SMALL;
-import static org.assertj.core.api.SoftAssertions.assertSoftly;
-
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

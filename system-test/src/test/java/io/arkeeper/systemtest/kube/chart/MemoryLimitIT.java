@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.kube.chart;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.kube.Arkeeper;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.Namespace;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.arkeeper.cli.failure.ExitCode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

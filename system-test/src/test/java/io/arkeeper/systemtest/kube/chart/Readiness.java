@@ -2,7 +2,6 @@ package io.arkeeper.systemtest.kube.chart;
 
 import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.systemtest.kube.Namespace;
-
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,17 +1,16 @@
 package io.arkeeper.systemtest.kube.chart;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.kube.AgedCertificates;
-import io.arkeeper.systemtest.kube.Arkeeper;
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static io.arkeeper.systemtest.kube.Namespace.SMALL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.kube.AgedCertificates;
+import io.arkeeper.systemtest.kube.Arkeeper;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.Checkout;
 import java.time.Duration;
 import java.time.Instant;

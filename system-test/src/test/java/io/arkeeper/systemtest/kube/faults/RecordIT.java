@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.kube.faults;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;

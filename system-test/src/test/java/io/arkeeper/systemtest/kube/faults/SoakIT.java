@@ -1,12 +1,11 @@
 package io.arkeeper.systemtest.kube.faults;
 
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.systemtest.soak.CheckedWorkload;
 import java.io.IOException;
 import java.net.ConnectException;

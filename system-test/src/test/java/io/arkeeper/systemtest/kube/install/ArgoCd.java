@@ -2,7 +2,6 @@ package io.arkeeper.systemtest.kube.install;
 
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.Namespace;
-
 import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.kube.install;
 
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.ImageName;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.ImageName;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.ManualPage;
 import io.arkeeper.testing.Tool;

@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.kube.install;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.arkeeper.systemtest.kube.MigratePage;
 import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.systemtest.kube.OldChart;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.kube.install;
 
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.Checkout;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;

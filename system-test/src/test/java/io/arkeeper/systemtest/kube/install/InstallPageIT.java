@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.kube.install;
 
+import static io.arkeeper.systemtest.kube.Namespace.SMALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.ImageName;
 import io.arkeeper.systemtest.kube.Namespace;
-
-import static io.arkeeper.systemtest.kube.Namespace.SMALL;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.kube.install;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.Namespace;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,8 @@
 package io.arkeeper.systemtest.kube.kubeconfig;
 
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.kube.kubeconfig;
 
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-import io.arkeeper.systemtest.kube.ServiceAccountLogin;
-
 import static io.arkeeper.systemtest.kube.kubeconfig.KubeconfigRow.row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
+import io.arkeeper.systemtest.kube.ServiceAccountLogin;
 import io.arkeeper.testing.TestAuthority;
 import io.arkeeper.testing.TestProxy;
 import io.arkeeper.testing.Tool;

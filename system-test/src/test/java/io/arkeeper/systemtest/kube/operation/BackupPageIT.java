@@ -1,11 +1,10 @@
 package io.arkeeper.systemtest.kube.operation;
 
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.ManualPage;
 import java.nio.file.Files;
 import java.nio.file.Path;

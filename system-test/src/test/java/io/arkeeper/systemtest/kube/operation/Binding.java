@@ -1,9 +1,8 @@
 package io.arkeeper.systemtest.kube.operation;
 
-import io.arkeeper.systemtest.kube.Namespace;
-
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.json.Tree;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.OtherPrograms;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.arkeeper.systemtest.kube.operation;
 
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.harness.RunningProgram;
-
 import io.arkeeper.testing.OtherPrograms;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,10 +1,9 @@
 package io.arkeeper.systemtest.kube.operation;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.S3Server;
 import java.nio.file.Path;
 import java.util.List;

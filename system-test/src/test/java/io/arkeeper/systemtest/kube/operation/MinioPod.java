@@ -1,7 +1,6 @@
 package io.arkeeper.systemtest.kube.operation;
 
 import io.arkeeper.systemtest.kube.Namespace;
-
 import io.arkeeper.testing.OtherPrograms;
 import io.arkeeper.testing.S3Server;
 import io.arkeeper.testing.TestAuthority;

@@ -1,15 +1,14 @@
 package io.arkeeper.systemtest.kube.operation;
 
+import static io.arkeeper.systemtest.kube.Namespace.SMALL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.systemtest.kube.Arkeeper;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.Namespace;
-
-import static io.arkeeper.systemtest.kube.Namespace.SMALL;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import io.arkeeper.testing.OtherPrograms;
 import java.io.IOException;
 import java.nio.file.Files;

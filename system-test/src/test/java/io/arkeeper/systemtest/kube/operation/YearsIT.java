@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.kube.operation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.kube.AgedCertificates;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.ImageName;
 import io.arkeeper.systemtest.kube.Namespace;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.ManualPage;
 import java.nio.file.Files;

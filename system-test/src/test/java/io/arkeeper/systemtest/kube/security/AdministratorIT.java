@@ -1,13 +1,12 @@
 package io.arkeeper.systemtest.kube.security;
 
+import static io.arkeeper.systemtest.kube.Namespace.SMALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.systemtest.kube.ServiceAccountLogin;
-
-import static io.arkeeper.systemtest.kube.Namespace.SMALL;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;

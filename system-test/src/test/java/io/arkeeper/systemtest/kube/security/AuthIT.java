@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.kube.security;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-import io.arkeeper.systemtest.kube.Writer;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
+import io.arkeeper.systemtest.kube.Writer;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;

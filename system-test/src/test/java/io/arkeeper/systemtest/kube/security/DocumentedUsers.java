@@ -5,7 +5,6 @@ import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.systemtest.kube.Arkeeper;
 import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.systemtest.kube.ServiceAccountLogin;
-
 import io.arkeeper.systemtest.kube.security.PermissionsPage.Permission;
 import io.arkeeper.systemtest.kube.security.PermissionsPage.Row;
 import java.net.InetSocketAddress;

@@ -1,5 +1,8 @@
 package io.arkeeper.systemtest.kube.security;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.systemtest.kube.Arkeeper;
 import io.arkeeper.systemtest.kube.Cluster;
@@ -7,10 +10,6 @@ import io.arkeeper.systemtest.kube.ImageName;
 import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.systemtest.kube.OldChart;
 import io.arkeeper.systemtest.kube.operation.InvestigateIT;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import io.arkeeper.systemtest.kube.security.DocumentedUsers.Ended;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;

@@ -1,17 +1,16 @@
 package io.arkeeper.systemtest.kube.security;
 
+import static io.arkeeper.systemtest.kube.Namespace.SMALL;
+import static io.arkeeper.systemtest.kube.Namespace.SMALL_SET;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.systemtest.kube.Arkeeper;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.ImageName;
 import io.arkeeper.systemtest.kube.Namespace;
-
-import static io.arkeeper.systemtest.kube.Namespace.SMALL;
-import static io.arkeeper.systemtest.kube.Namespace.SMALL_SET;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.ManualPage;
 import java.io.IOException;

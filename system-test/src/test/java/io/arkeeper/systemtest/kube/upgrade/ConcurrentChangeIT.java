@@ -1,16 +1,15 @@
 package io.arkeeper.systemtest.kube.upgrade;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.harness.RunningProgram;
-import io.arkeeper.systemtest.kube.Arkeeper;
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static io.arkeeper.systemtest.kube.Namespace.SMALL_SET;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.harness.RunningProgram;
+import io.arkeeper.systemtest.kube.Arkeeper;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

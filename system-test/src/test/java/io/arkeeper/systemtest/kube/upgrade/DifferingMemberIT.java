@@ -1,15 +1,14 @@
 package io.arkeeper.systemtest.kube.upgrade;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.kube.Arkeeper;
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.storage.Layout;
 import io.arkeeper.member.testing.VolumeFaults;
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.kube.Arkeeper;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.Tool;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,9 @@
 package io.arkeeper.systemtest.kube.upgrade;
 
+import static io.arkeeper.systemtest.kube.Namespace.SMALL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.systemtest.kube.Arkeeper;
@@ -7,11 +11,6 @@ import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.ImageName;
 import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.systemtest.kube.Writer;
-
-import static io.arkeeper.systemtest.kube.Namespace.SMALL;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.arkeeper.testing.Checkout;
 import java.nio.file.Path;
 import java.util.ArrayList;

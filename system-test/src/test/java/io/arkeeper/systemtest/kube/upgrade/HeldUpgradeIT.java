@@ -1,15 +1,14 @@
 package io.arkeeper.systemtest.kube.upgrade;
 
-import io.arkeeper.systemtest.harness.RunningProgram;
-import io.arkeeper.systemtest.kube.Arkeeper;
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.RunningProgram;
+import io.arkeeper.systemtest.kube.Arkeeper;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

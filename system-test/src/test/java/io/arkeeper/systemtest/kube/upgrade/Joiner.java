@@ -1,7 +1,6 @@
 package io.arkeeper.systemtest.kube.upgrade;
 
 import io.arkeeper.systemtest.kube.Namespace;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,14 +1,13 @@
 package io.arkeeper.systemtest.kube.upgrade;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.kube.Arkeeper;
-import io.arkeeper.systemtest.kube.Cluster;
-import io.arkeeper.systemtest.kube.Namespace;
-
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.kube.Arkeeper;
+import io.arkeeper.systemtest.kube.Cluster;
+import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

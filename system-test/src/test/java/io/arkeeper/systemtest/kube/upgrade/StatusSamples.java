@@ -1,12 +1,11 @@
 package io.arkeeper.systemtest.kube.upgrade;
 
-import io.arkeeper.systemtest.harness.Program;
-import io.arkeeper.systemtest.kube.Arkeeper;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.fasterxml.jackson.jr.ob.ValueIterator;
+import io.arkeeper.systemtest.harness.Program;
+import io.arkeeper.systemtest.kube.Arkeeper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,4 +1,4 @@
-package io.arkeeper.member.testing;
+package io.arkeeper.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.arkeeper.member.testing;
+package io.arkeeper.testing;
 
 import static org.awaitility.Awaitility.await;
 
@@ -13,7 +13,7 @@ import java.time.Duration;
 /** The DNS of the members in a test: a hosts file of this process's own, which {@link TestResolver} reads. */
 public final class TestNames {
 
-    static final Path FILE = begin();
+    public static final Path FILE = begin();
 
     private TestNames() {}
 

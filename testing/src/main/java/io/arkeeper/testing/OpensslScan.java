@@ -1,6 +1,5 @@
-package io.arkeeper.member.testing;
+package io.arkeeper.testing;
 
-import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

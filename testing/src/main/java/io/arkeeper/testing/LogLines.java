@@ -1,4 +1,4 @@
-package io.arkeeper.member.testing;
+package io.arkeeper.testing;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;

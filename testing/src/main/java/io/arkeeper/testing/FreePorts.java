@@ -1,23 +1,20 @@
 package io.arkeeper.testing;
 
-import io.arkeeper.core.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 
 /** Ports for tests that run beside a local ensemble and other programs, where port 0 is not possible. */
-public final class FreePorts {
-
-    private FreePorts() {}
+public record FreePorts(int client, int quorum, int election, int http, int control) {
 
     /** They are free on all addresses at this moment, and nothing reserves them. */
-    public static Ports ofMember() {
+    public static FreePorts ofMember() {
         try (ServerSocket client = new ServerSocket(0);
                 ServerSocket quorum = new ServerSocket(0);
                 ServerSocket election = new ServerSocket(0);
                 ServerSocket http = new ServerSocket(0);
                 ServerSocket control = new ServerSocket(0)) {
-            return new Ports(
+            return new FreePorts(
                     client.getLocalPort(),
                     quorum.getLocalPort(),
                     election.getLocalPort(),

@@ -1,6 +1,5 @@
-package io.arkeeper.bundle.testing;
+package io.arkeeper.testing;
 
-import io.arkeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.arkeeper.cli.testing;
+package io.arkeeper.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package io.arkeeper.member.testing;
+package io.arkeeper.testing;
 
 import java.util.Map;
 import javax.security.auth.callback.Callback;

@@ -1,4 +1,4 @@
-package io.arkeeper.member.testing;
+package io.arkeeper.testing;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

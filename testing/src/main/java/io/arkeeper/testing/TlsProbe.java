@@ -1,8 +1,7 @@
-package io.arkeeper.member.testing;
+package io.arkeeper.testing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.arkeeper.testing.TestAuthority;
 import io.arkeeper.testing.TestAuthority.Issued;
 import java.io.File;
 import java.io.IOException;

@@ -54,7 +54,7 @@
         <version.zookeeper>3.10.0</version.zookeeper>
         <version.slf4j>2.0.20</version.slf4j>
         <version.logback>1.6.10</version.logback>
-        <version.jackson-jr>2.23.1</version.jackson-jr>
+        <version.jackson-of-zookeeper>2.23.1</version.jackson-of-zookeeper>
         <version.dropwizard-metrics>4.2.40</version.dropwizard-metrics>
         <version.netty-of-zookeeper>4.1.142.Final</version.netty-of-zookeeper>
         <version.servlet-api>6.1.0</version.servlet-api>
@@ -67,7 +67,7 @@
         <version.bouncycastle>1.87</version.bouncycastle>
         <version.jline-of-zookeeper>3.30.17</version.jline-of-zookeeper>
         <version.fabric8>8.0.0</version.fabric8>
-        <version.jackson-of-fabric8>3.3.1</version.jackson-of-fabric8>
+        <version.jackson>3.3.1</version.jackson>
         <version.helm-java>0.0.21</version.helm-java>
         <version.htm>3.1.1</version.htm>
         <version.codemirror>5.65.21</version.codemirror>
@@ -159,7 +159,7 @@
             <dependency>
                 <groupId>com.fasterxml.jackson.jr</groupId>
                 <artifactId>jackson-jr-objects</artifactId>
-                <version>${version.jackson-jr}</version>
+                <version>${version.jackson-of-zookeeper}</version>
             </dependency>
             <dependency>
                 <groupId>io.dropwizard.metrics</groupId>
@@ -239,7 +239,7 @@
             <dependency>
                 <groupId>tools.jackson</groupId>
                 <artifactId>jackson-bom</artifactId>
-                <version>${version.jackson-of-fabric8}</version>
+                <version>${version.jackson}</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>

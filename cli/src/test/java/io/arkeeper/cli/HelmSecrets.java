@@ -1,6 +1,5 @@
 package io.arkeeper.cli;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.jr.ob.JSON;
 
 /** What Helm keeps of a release, changed as an interruption leaves it. */
 final class HelmSecrets {

@@ -2,7 +2,6 @@ package io.arkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.failure.ExitCode;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /**
  * The commands on the cluster of a {@link ClusterRequest}, each in its own namespace, which is deleted afterwards.

@@ -2,7 +2,6 @@ package io.arkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.MemberDistribution;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** The commands as the README shows them, with the real chart and the members that were built before this module. */
 final class RealMembersIT {

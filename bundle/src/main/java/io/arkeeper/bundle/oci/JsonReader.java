@@ -1,10 +1,10 @@
 package io.arkeeper.bundle.oci;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.bundle.BundleFailure;
 import io.arkeeper.core.json.Tree;
-import java.io.IOException;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.jr.ob.JSON;
 
 /** Reads a JSON object from an external source. The tree refuses a wrong value with a {@link BundleFailure}. */
 public final class JsonReader {
@@ -17,7 +17,7 @@ public final class JsonReader {
             if (JSON.std.anyFrom(bytes) instanceof Map<?, ?> members) {
                 return Tree.strict(place, members, JsonReader::damaged);
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             // the parser's message may quote a secret
         }
         throw damaged(place + " is not a JSON object");

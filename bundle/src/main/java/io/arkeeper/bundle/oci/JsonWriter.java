@@ -1,14 +1,14 @@
 package io.arkeeper.bundle.oci;
 
-import com.fasterxml.jackson.jr.ob.JSON;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.jr.ob.JSON;
 
 /**
  * JSON whose bytes depend on nothing but its values: names sorted, no blanks, empty and absent values left out.
@@ -16,6 +16,11 @@ import java.util.TreeMap;
  * <p>Digests are taken of these bytes, so the same image must be written the same way by every run and every version.
  */
 public final class JsonWriter {
+
+    // A character beyond U+FFFF is written as two escapes.
+    private static final JSON PRINTER = new JSON(JsonFactory.builder()
+            .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .build());
 
     private final TreeMap<String, Object> members = new TreeMap<>();
 
@@ -54,10 +59,6 @@ public final class JsonWriter {
 
     /** The bytes of maps (sorted already), collections, text, numbers and booleans. */
     public static byte[] bytes(Object value) {
-        try {
-            return JSON.std.asBytes(value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return PRINTER.asBytes(value);
     }
 }

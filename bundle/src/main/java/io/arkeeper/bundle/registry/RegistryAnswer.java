@@ -2,9 +2,7 @@ package io.arkeeper.bundle.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.Printable;
-import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
+import tools.jackson.core.JacksonException;
+import tools.jackson.jr.ob.JSON;
 
 /** The response of a registry. A large body is written to a stream and empty here. */
 final class RegistryAnswer {
@@ -87,7 +87,7 @@ final class RegistryAnswer {
                 return message == null ? "" : message.toString();
             }
             return "";
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             // An HTML page of a proxy, not JSON of a registry: its markup is of no use in a message.
             String text = new String(body, UTF_8);
             return text.startsWith("<") ? "" : text;

@@ -2,7 +2,6 @@ package io.arkeeper.bundle.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.bundle.testing.SampleBundle;
 import io.arkeeper.testing.Checkout;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** The Dockerfile and the commands of {@code docs/container.md} and the quick start, with Docker and Compose. */
 @Tag("internet") // the build fetches packages of Debian and Maven

@@ -2,7 +2,6 @@ package io.arkeeper.bundle.image;
 
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.Containerd;
 import io.arkeeper.testing.Tool;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import tools.jackson.jr.ob.JSON;
 
 /** Runs the image as {@code docker run} does, in a containerd of its own. Each container has only a loopback network. */
 final class LoneContainers implements AutoCloseable {

@@ -4,7 +4,6 @@ import static io.arkeeper.bundle.image.LoneContainers.CGROUPS;
 import static io.arkeeper.bundle.image.LoneContainers.mount;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.bundle.image.LoneContainers.Container;
 import io.arkeeper.bundle.testing.SilentProgress;
 import io.arkeeper.core.SecondJvm;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** Programs beside a real member, in a container whose memory limit has little room for them. */
 @Tag("long")

@@ -30,6 +30,11 @@ class DocumentsTest {
     }
 
     @Test
+    void aCharacterBeyondTheBasicPlaneIsEscaped_soThatDigestsStayTheSame() {
+        assertThat(JsonWriter.bytes(List.of("ä/😀"))).asString(UTF_8).isEqualTo("[\"ä/\\uD83D\\uDE00\"]");
+    }
+
+    @Test
     void anIndexReadBackIsTheSame() {
         TreeMap<String, String> annotations = new TreeMap<>();
         annotations.put("a", "ä");

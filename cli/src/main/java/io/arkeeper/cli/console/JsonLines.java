@@ -1,6 +1,5 @@
 package io.arkeeper.cli.console;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import io.arkeeper.cli.operation.Listener;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.jr.ob.JSON;
 
 /**
  * The answer to a request for data, one JSON object to a line: any number with {@code progress}, {@code warning} or {@code part}, then

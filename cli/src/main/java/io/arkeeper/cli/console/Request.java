@@ -1,7 +1,7 @@
 package io.arkeeper.cli.console;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -87,7 +87,7 @@ final class Request {
             throw new Refusal(413, "the request is larger than %d MiB".formatted(LARGEST_BODY >> 20));
         }
         try {
-            return Tree.of("the request", JSON.std.mapFrom(body));
+            return Tree.of("the request", JsonText.parse(body));
         } catch (IOException e) {
             throw new Refusal(400, "the body of the request is no JSON object");
         }

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.ensemble;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -83,7 +83,7 @@ public final class ClientProcess implements AutoCloseable {
                     throw new IllegalStateException(
                             "the client ended before it answered '%s'%s".formatted(request, end.get()));
                 }
-                Tree answer = Tree.of("answer to '" + request + "'", JSON.std.mapFrom(line));
+                Tree answer = Tree.of("answer to '" + request + "'", JsonText.parse(line));
                 if (answer.text("op").orElse("").equals(operation)) {
                     return answer;
                 }

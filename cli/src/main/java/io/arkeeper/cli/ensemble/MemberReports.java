@@ -1,6 +1,6 @@
 package io.arkeeper.cli.ensemble;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
@@ -47,7 +47,7 @@ public final class MemberReports {
 
     private static <T extends Record & JsonObject> Optional<T> parse(String json, Class<T> type) {
         try {
-            return Optional.ofNullable(JSON.std.mapFrom(json))
+            return Optional.ofNullable(JsonText.parse(json))
                     .map(fields -> Tree.strict(fields).as(type));
         } catch (IOException | UnusableContent e) {
             return Optional.empty();

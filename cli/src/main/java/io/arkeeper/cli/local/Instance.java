@@ -1,6 +1,5 @@
 package io.arkeeper.cli.local;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.health.WantedMembers;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.io.AtomicFile;
@@ -101,7 +100,7 @@ public record Instance(
             return Optional.empty();
         }
         try {
-            return Optional.of(from(Tree.of(file.toString(), JSON.std.mapFrom(Files.readString(file)))));
+            return Optional.of(from(Tree.of(file.toString(), JsonText.parse(Files.readString(file)))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,7 +2,6 @@ package io.arkeeper.cli.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.EnsembleRecords;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
@@ -10,6 +9,7 @@ import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.kube.objects.Metadata;
 import io.arkeeper.cli.kube.objects.SecretView;
 import io.arkeeper.cli.kube.release.RenderedManifest;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +36,7 @@ record LocalRecords(ReleaseName name, StateHome home) implements EnsembleRecords
             throw new CommandFailure(ExitCode.NOT_RUNNING, "an earlier version started it, and recorded no values");
         }
         try {
-            return JSON.std.mapFrom(Files.readString(directory().values()));
+            return JsonText.parse(Files.readString(directory().values()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

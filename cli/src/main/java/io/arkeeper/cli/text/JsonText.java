@@ -1,34 +1,41 @@
 package io.arkeeper.cli.text;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.jr.ob.JSON;
 
-/** Prints maps, lists and plain values as JSON, which cannot fail. A record comes as its {@code toMap()}. */
+/** Reads and prints JSON as maps, lists and plain values. Printing cannot fail. A record comes as its {@code toMap()}. */
 public final class JsonText {
 
     private JsonText() {}
 
+    /**
+     * Reads an object. As in Jackson, the text {@code null} gives null.
+     *
+     * @param source a string, bytes or a stream
+     * @throws IOException if it is no JSON object; Jackson's own exception is unchecked, so a caller could overlook it
+     */
+    public static Map<String, Object> parse(Object source) throws IOException {
+        try {
+            return JSON.std.mapFrom(source);
+        } catch (JacksonException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
     /** On one line, without the fields that are null. */
     public static String of(Object value) {
-        return print(JSON.std, value);
+        return JSON.std.asString(value);
     }
 
     /** For Helm's values and merge patches, where null removes a field. */
     public static String withNulls(Object value) {
-        return print(JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES), value);
+        return JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(value);
     }
 
     /** Without a last line end. */
     public static String indented(Object value) {
-        return print(JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT), value);
-    }
-
-    private static String print(JSON printer, Object value) {
-        try {
-            return printer.asString(value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(value);
     }
 }

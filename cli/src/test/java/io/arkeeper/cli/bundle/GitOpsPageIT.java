@@ -2,7 +2,6 @@ package io.arkeeper.cli.bundle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.kube.release.RenderedManifest;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.jr.ob.JSON;
 
 /** The steps of docs/gitops.md with the real chart, Helm and kustomize. A fake cluster takes what they would apply. */
 final class GitOpsPageIT {

@@ -4,7 +4,6 @@ import static io.arkeeper.testing.GoldenJson.assertWritten;
 import static io.arkeeper.testing.GoldenJson.assertWrittenAndRead;
 import static java.util.Optional.empty;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
 import io.arkeeper.cli.kube.preflight.Check;
@@ -44,6 +43,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** The JSON that commands print and store. */
 final class CommandJsonTest {
@@ -255,11 +255,7 @@ final class CommandJsonTest {
     }
 
     private static Instance read(Map<?, ?> json, Path file) {
-        try {
-            JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).write(json, file.toFile());
-            return Instance.read(file).orElseThrow();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).write(json, file.toFile());
+        return Instance.read(file).orElseThrow();
     }
 }

@@ -3,7 +3,6 @@ package io.arkeeper.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.testing.OtherPrograms;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.jr.ob.JSON;
 
 /** Debian's Chromium without a window, through the W3C WebDriver protocol. */
 final class Browser implements AutoCloseable {

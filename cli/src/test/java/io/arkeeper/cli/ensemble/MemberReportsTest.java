@@ -2,7 +2,6 @@ package io.arkeeper.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.EnsembleReport;
@@ -11,6 +10,7 @@ import io.arkeeper.core.report.TlsReport;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.jr.ob.JSON;
 
 final class MemberReportsTest {
 

@@ -2,7 +2,6 @@ package io.arkeeper.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
 import io.arkeeper.cli.ensemble.status.Column;
 import io.arkeeper.cli.ensemble.status.StatusReport;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import tools.jackson.jr.ob.JSON;
 
 public final class LocalStatusTest {
 

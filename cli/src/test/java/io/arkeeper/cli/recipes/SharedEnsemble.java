@@ -3,7 +3,6 @@ package io.arkeeper.cli.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.jr.ob.JSON;
 
 /** Three members of {@code arkeeper up} with TLS. The Secrets come from a fake cluster that has their manifest and answers. */
 final class SharedEnsemble {

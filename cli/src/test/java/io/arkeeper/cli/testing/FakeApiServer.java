@@ -1,6 +1,5 @@
 package io.arkeeper.cli.testing;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import tools.jackson.jr.ob.JSON;
 
 /** The part of an API server that Helm uses before the test user is denied access to Secrets. */
 public final class FakeApiServer implements AutoCloseable {

@@ -1,6 +1,5 @@
 package io.arkeeper.cli.testing;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.jr.ob.JSON;
 
 /**
  * What Helm keeps of one revision of {@code myzk}.

@@ -1,13 +1,10 @@
 package io.arkeeper.cli.testing;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.testing.StandInServer.Reply;
 import io.arkeeper.cli.testing.StandInServer.Request;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.jr.ob.JSON;
 
 /**
  * The objects behind a {@link StandInServer}, with an API server's rules for names, uids, resource versions, selectors
@@ -365,10 +363,6 @@ public final class StandInCluster {
     }
 
     static Tree parse(String json) {
-        try {
-            return Tree.of("body", json.isBlank() ? Map.of() : JSON.std.mapFrom(json));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Tree.of("body", json.isBlank() ? Map.of() : JSON.std.mapFrom(json));
     }
 }

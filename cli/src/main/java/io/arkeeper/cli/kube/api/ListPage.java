@@ -1,9 +1,5 @@
 package io.arkeeper.cli.kube.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Parses one page of a list, one object at a time: as maps, 500 pods would take a quarter of the command's heap. */
 public final class ListPage {
@@ -35,17 +37,19 @@ public final class ListPage {
      */
     public static Optional<String> read(String name, InputStream page, Fields fields, Consumer<Tree> each)
             throws IOException {
-        try (JsonParser json = JSON_FACTORY.createParser(page)) {
+        try (JsonParser json = JSON_FACTORY.createParser(ObjectReadContext.empty(), page)) {
             return new ListPage(json, fields != Fields.ALL).read(name, fields, each);
+        } catch (JacksonException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
-    private Optional<String> read(String name, Fields fields, Consumer<Tree> each) throws IOException {
+    private Optional<String> read(String name, Fields fields, Consumer<Tree> each) {
         if (json.nextToken() != JsonToken.START_OBJECT) {
-            throw new JsonParseException(json, "a list is a JSON object");
+            throw new StreamReadException(json, "a list is a JSON object");
         }
         Optional<String> next = Optional.empty();
-        for (String key = json.nextFieldName(); key != null; key = json.nextFieldName()) {
+        for (String key = json.nextName(); key != null; key = json.nextName()) {
             JsonToken start = json.nextToken();
             if (key.equals("items") && start == JsonToken.START_ARRAY) {
                 while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -60,25 +64,25 @@ public final class ListPage {
         return next;
     }
 
-    private Object value(Fields fields) throws IOException {
+    private Object value(Fields fields) {
         Object value = unshared(fields);
         return sharesValues && value != null ? shared.computeIfAbsent(value, first -> first) : value;
     }
 
-    private Object unshared(Fields fields) throws IOException {
+    private Object unshared(Fields fields) {
         return switch (json.currentToken()) {
             case START_OBJECT -> mapping(fields);
             case START_ARRAY -> items(fields);
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> json.getNumberValue();
             case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
             case VALUE_NULL -> null;
-            default -> json.getText();
+            default -> json.getString();
         };
     }
 
-    private Map<String, Object> mapping(Fields fields) throws IOException {
+    private Map<String, Object> mapping(Fields fields) {
         Map<String, Object> mapping = new LinkedHashMap<>(4);
-        for (String key = json.nextFieldName(); key != null; key = json.nextFieldName()) {
+        for (String key = json.nextName(); key != null; key = json.nextName()) {
             json.nextToken();
             Optional<Fields> needed = fields.below(key);
             if (needed.isPresent()) {
@@ -90,7 +94,7 @@ public final class ListPage {
         return mapping;
     }
 
-    private List<Object> items(Fields fields) throws IOException {
+    private List<Object> items(Fields fields) {
         List<Object> items = new ArrayList<>(1);
         while (json.nextToken() != JsonToken.END_ARRAY) {
             items.add(value(fields));

@@ -1,10 +1,10 @@
 package io.arkeeper.cli.kube.client;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.api.ClusterFailure.Kind;
 import io.arkeeper.cli.kube.api.MissingRight;
 import io.arkeeper.cli.kube.api.PodConnectionRights;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
@@ -67,7 +67,7 @@ record ApiErrors(String context, String server) {
             throw answered(answer.code(), answer.text());
         }
         try (InputStream json = answer.stream()) {
-            return Tree.of(path, JSON.std.mapFrom(json));
+            return Tree.of(path, JsonText.parse(json));
         } catch (IOException e) {
             throw noApiServer();
         }
@@ -197,7 +197,7 @@ record ApiErrors(String context, String server) {
             return "";
         }
         try {
-            return Tree.of("status", JSON.std.mapFrom(body)).text("message").orElse(body.strip());
+            return Tree.of("status", JsonText.parse(body)).text("message").orElse(body.strip());
         } catch (IOException | RuntimeException e) {
             return body.strip();
         }

@@ -1,6 +1,5 @@
 package io.arkeeper.cli.kube.client;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.Nearest;
@@ -86,7 +85,7 @@ public record Kubeconfig(
 
     private Map<String, Object> parsed() {
         try {
-            return new LinkedHashMap<>(JSON.std.mapFrom(document));
+            return new LinkedHashMap<>(JsonText.parse(document));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

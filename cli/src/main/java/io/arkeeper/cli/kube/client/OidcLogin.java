@@ -3,8 +3,8 @@ package io.arkeeper.cli.kube.client;
 import static io.arkeeper.cli.kube.client.ClientConfig.filled;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.api.ClusterFailure;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.File;
 import java.io.IOException;
@@ -146,7 +146,7 @@ final class OidcLogin {
         String[] parts = token.split("[.]", -1);
         try {
             Map<String, Object> claims =
-                    parts.length == 3 ? JSON.std.mapFrom(Base64.getUrlDecoder().decode(parts[1])) : Map.of();
+                    parts.length == 3 ? JsonText.parse(Base64.getUrlDecoder().decode(parts[1])) : Map.of();
             return claims.get(name) instanceof Number seconds
                     ? Optional.of(Instant.ofEpochSecond(seconds.longValue()))
                     : Optional.empty();

@@ -4,13 +4,13 @@ import static io.arkeeper.cli.ensemble.ParallelRequests.answer;
 import static io.arkeeper.cli.ensemble.ParallelRequests.ask;
 import static io.arkeeper.cli.kube.api.ClusterFailure.unlessForbidden;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.objects.Metadata;
 import io.arkeeper.cli.kube.objects.PodSpec;
 import io.arkeeper.cli.kube.overlap.Neighbours.Pod;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public record NeighbourReader(Cluster cluster, String namespace) {
 
     private static Optional<String> oldSet(String adoption) {
         try {
-            return Tree.of("adoption.json", JSON.std.mapFrom(adoption)).scalar("old");
+            return Tree.of("adoption.json", JsonText.parse(adoption)).scalar("old");
         } catch (IOException e) {
             return Optional.empty(); // not written by this command
         }

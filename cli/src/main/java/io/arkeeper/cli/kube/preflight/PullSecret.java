@@ -2,8 +2,8 @@ package io.arkeeper.cli.kube.preflight;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.objects.SecretView;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.jr.ob.JSON;
 
 /** Reads pull secrets as the kubelet does, and converts them to the format that {@code docker login} writes. */
 final class PullSecret {
@@ -34,7 +35,7 @@ final class PullSecret {
     /** The same logins, with those for {@code *.example.com} added for this host. */
     static byte[] withoutWildcards(byte[] config, String host) {
         try {
-            Map<String, Object> all = new LinkedHashMap<>(JSON.std.mapFrom(config));
+            Map<String, Object> all = new LinkedHashMap<>(JsonText.parse(config));
             if (!(all.get(AUTHS) instanceof Map<?, ?> auths)) {
                 return config;
             }

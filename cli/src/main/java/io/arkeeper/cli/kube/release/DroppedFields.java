@@ -1,7 +1,7 @@
 package io.arkeeper.cli.kube.release;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.objects.Metadata;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +58,7 @@ final class DroppedFields {
         try {
             return key.startsWith("k:")
                     && item instanceof Map<?, ?> fields
-                    && JSON.std.mapFrom(key.substring(2)).entrySet().stream()
+                    && JsonText.parse(key.substring(2)).entrySet().stream()
                             .allMatch(part ->
                                     String.valueOf(part.getValue()).equals(String.valueOf(fields.get(part.getKey()))));
         } catch (IOException e) {

@@ -1,8 +1,8 @@
 package io.arkeeper.cli.kube.release;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.objects.SecretView;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.jr.ob.JSON;
 
 /** The Secret in which Helm keeps a revision: base64 by Kubernetes around base64 by Helm around gzip around JSON. */
 public final class HelmRecord {
@@ -37,7 +38,7 @@ public final class HelmRecord {
     static Tree unpacked(Tree secret) {
         byte[] packed = Base64.getDecoder().decode(new SecretView(secret).requiredBytes("release"));
         try (GZIPInputStream unpacked = new GZIPInputStream(new ByteArrayInputStream(packed))) {
-            return Tree.of("release", JSON.std.mapFrom(unpacked.readAllBytes()));
+            return Tree.of("release", JsonText.parse(unpacked.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

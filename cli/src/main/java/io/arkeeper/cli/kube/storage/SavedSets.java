@@ -1,6 +1,5 @@
 package io.arkeeper.cli.kube.storage;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.ClusterFailure;
@@ -81,7 +80,7 @@ record SavedSets(Cluster cluster, String namespace, String release, HelmRelease 
 
     private List<StatefulSetView> parse(String json) {
         try {
-            return Tree.of(name(), JSON.std.mapFrom(json)).trees("items").stream()
+            return Tree.of(name(), JsonText.parse(json)).trees("items").stream()
                     .map(StatefulSetView::new)
                     .toList();
         } catch (IOException e) {

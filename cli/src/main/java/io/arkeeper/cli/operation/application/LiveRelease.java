@@ -1,6 +1,5 @@
 package io.arkeeper.cli.operation.application;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
@@ -16,6 +15,7 @@ import io.arkeeper.cli.kube.objects.VolumeView;
 import io.arkeeper.cli.kube.state.ClusterStatus;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.kube.state.ExternalAccess;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.application.Applications;
 import io.arkeeper.core.json.Tree;
@@ -79,8 +79,7 @@ record LiveRelease(
     Applications applications() {
         try {
             return config.containsKey(Applications.FILE)
-                    ? Tree.strict(JSON.std.mapFrom(config.get(Applications.FILE)))
-                            .as(Applications.class)
+                    ? Tree.strict(JsonText.parse(config.get(Applications.FILE))).as(Applications.class)
                     : Applications.NONE;
         } catch (IOException | RuntimeException e) {
             throw new CommandFailure(

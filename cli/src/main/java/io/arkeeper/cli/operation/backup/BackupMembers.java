@@ -1,6 +1,5 @@
 package io.arkeeper.cli.operation.backup;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.MemberReports;
@@ -8,6 +7,7 @@ import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.MemberReport;
@@ -44,7 +44,7 @@ record BackupMembers(Ensemble client) {
 
     /** What a member tells the backup program in its pod. */
     Tree programContext(MemberReport member) throws IOException {
-        return Tree.of("the member's answer", JSON.std.mapFrom(postControl(member, "/backup/program", "")));
+        return Tree.of("the member's answer", JsonText.parse(postControl(member, "/backup/program", "")));
     }
 
     private static boolean leads(MemberReport member) {

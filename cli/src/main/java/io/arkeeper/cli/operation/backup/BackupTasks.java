@@ -1,6 +1,5 @@
 package io.arkeeper.cli.operation.backup;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.management.OperatingSystemMXBean;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
@@ -10,6 +9,7 @@ import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.local.LocalProcess;
 import io.arkeeper.cli.local.MemberDistribution;
 import io.arkeeper.cli.operation.Listener;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.SecondJvm;
 import io.arkeeper.core.backup.BackupList;
 import io.arkeeper.core.backup.PathDifferences;
@@ -136,7 +136,7 @@ public final class BackupTasks {
                     "%s does not tell its limits and quotas, nothing was changed; run the command again"
                             .formatted(member.name()));
         }
-        return Map.of("load", member.load().get().toMap(), "applications", JSON.std.mapFrom(applications.body()));
+        return Map.of("load", member.load().get().toMap(), "applications", JsonText.parse(applications.body()));
     }
 
     /** Returns the program's result. */

@@ -1,9 +1,9 @@
 package io.arkeeper.cli.operation.backup;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.operation.Stopwatch;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.history.Position;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.BackupReport;
@@ -102,9 +102,7 @@ record PresentReader(BackupMembers members) {
         HttpGet.Answer answer = members.client()
                 .getControl(member.name(), Ensemble.controlPort(member), DatabaseFacts.PATH, TO_READ_A_VOLUME);
         try {
-            return answer.isSuccess()
-                    ? DatabaseFacts.seenIn(Tree.of("the volume", JSON.std.mapFrom(answer.body())))
-                    : -1;
+            return answer.isSuccess() ? DatabaseFacts.seenIn(Tree.of("the volume", JsonText.parse(answer.body()))) : -1;
         } catch (IOException e) {
             return -1;
         }

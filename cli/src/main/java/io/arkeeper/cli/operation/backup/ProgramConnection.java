@@ -2,7 +2,6 @@ package io.arkeeper.cli.operation.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
@@ -50,7 +49,7 @@ record ProgramConnection(
                 case SAY -> listener.note(text);
                 case PROGRESS -> listener.progress(List.of(text));
                 case DIFFERENCES ->
-                    differences.accept(Tree.strict(JSON.std.mapFrom(text)).as(PathDifferences.class));
+                    differences.accept(Tree.strict(JsonText.parse(text)).as(PathDifferences.class));
                 case CONFIRM ->
                     answer(() -> {
                         listener.showAndRequire(text);
@@ -61,7 +60,7 @@ record ProgramConnection(
                 case READ -> answer(() -> folder.flatMap(files -> files.read(text)));
                 case WRITE -> folder.ifPresent(files -> files.write(text));
                 case RESULT -> {
-                    return Tree.of("the result", JSON.std.mapFrom(text));
+                    return Tree.of("the result", JsonText.parse(text));
                 }
                 case REFUSED -> throw new CommandFailure(ExitCode.BAD_INPUT, text);
                 case DAMAGED -> throw new CommandFailure(ExitCode.NOT_VERIFIED, text);

@@ -2,7 +2,6 @@ package io.arkeeper.cli.operation.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet;
@@ -235,7 +234,7 @@ final class DataMembers {
     private static Tree fields(String pod, HttpGet.Answer answer) {
         Function<String, RuntimeException> unreadable = why -> new CommandFailure(ExitCode.MEMBER_FAILED, plain(why));
         try {
-            if (JSON.std.anyFrom(answer.body()) instanceof Map<?, ?> fields) {
+            if (JsonText.parse(answer.body()) instanceof Map<?, ?> fields) {
                 return Tree.strict("the answer of " + pod, fields, unreadable);
             }
         } catch (IOException e) {

@@ -1,12 +1,12 @@
 package io.arkeeper.cli.operation.repair;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.repair.DatabaseCheck.Verdict;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.recovery.CopyList;
@@ -71,7 +71,7 @@ public final class MemberCopies {
     private static Optional<Tree> parse(HttpGet.Answer answer) {
         try {
             return answer.isSuccess()
-                    ? Optional.of(Tree.of("copies", JSON.std.mapFrom(answer.body())))
+                    ? Optional.of(Tree.of("copies", JsonText.parse(answer.body())))
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

@@ -1,11 +1,11 @@
 package io.arkeeper.cli.operation.repair;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.MemberReports;
 import io.arkeeper.cli.ensemble.ParallelRequests;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.Cause;
 import io.arkeeper.core.EnsembleId;
 import io.arkeeper.core.InvalidSetting;
@@ -109,7 +109,7 @@ final class MemberDisks {
             return new Silent("its disk cannot be read: " + answer.body());
         }
         try {
-            Map<String, Object> fields = JSON.std.mapFrom(answer.body());
+            Map<String, Object> fields = JsonText.parse(answer.body());
             DatabaseFacts disk = Tree.of("disk", fields).as(DatabaseFacts.class);
             return new Holds(
                     new DiskSummary(

@@ -1,11 +1,11 @@
 package io.arkeeper.cli.operation.repair;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import io.arkeeper.core.recovery.RepairRoom;
@@ -88,7 +88,7 @@ public record MemberRooms(Ensemble client, Listener listener) {
         try {
             if (answer.isSuccess()) {
                 return Optional.of(
-                        Tree.of("room", JSON.std.mapFrom(answer.body())).as(RepairRoom.class));
+                        Tree.of("room", JsonText.parse(answer.body())).as(RepairRoom.class));
             }
         } catch (IOException | UnusableContent e) {
             failure = e.getMessage();

@@ -1,6 +1,6 @@
 package io.arkeeper.cli.operation.report;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
 import java.io.IOException;
@@ -79,7 +79,7 @@ final class LogFilter {
     /** A line of the audit log has no level. */
     private boolean keepJson(String line) {
         try {
-            Tree event = Tree.of("line", JSON.std.mapFrom(line));
+            Tree event = Tree.of("line", JsonText.parse(line));
             Optional<String> level = event.text("level").filter(LEVELS::contains);
             if (level.isPresent()) {
                 String logger = event.requiredText("loggerName");

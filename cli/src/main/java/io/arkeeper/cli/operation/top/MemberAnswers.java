@@ -1,12 +1,12 @@
 package io.arkeeper.cli.operation.top;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
@@ -72,7 +72,7 @@ record MemberAnswers<T extends Record & JsonObject>(
             try {
                 answers.put(
                         pod,
-                        Tree.strict(Objects.requireNonNullElse(JSON.std.mapFrom(answer.body()), Map.of()))
+                        Tree.strict(Objects.requireNonNullElse(JsonText.parse(answer.body()), Map.of()))
                                 .as(type));
             } catch (IOException | UnusableContent e) {
                 failures.put(pod, pod + " sent an answer that cannot be read, so its clients are missing.");

@@ -2,7 +2,6 @@ package io.arkeeper.cli.command.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.failure.ExitCode;
@@ -23,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** What {@code application list}, {@code doctor} and {@code report} say of the applications that members report. */
 final class ApplicationListTest {

@@ -2,7 +2,6 @@ package io.arkeeper.cli.command.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.kube.api.ClusterFailure;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** The connect string that {@code status} prints for clients outside the cluster. */
 final class ExternalAccessTest {

@@ -2,7 +2,6 @@ package io.arkeeper.cli.command.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.ensemble.status.BackupRemarksTest;
 import io.arkeeper.cli.ensemble.status.StatusReport;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** docs/api-and-formats.md lists the fields that these commands print for programs, and no others. */
 final class JsonOutputTest {

@@ -4,7 +4,6 @@ import static io.arkeeper.cli.testing.UnpackedReport.base64;
 import static io.arkeeper.cli.testing.UnpackedReport.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.bundle.oci.Digest;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.ensemble.HttpGet;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.jr.ob.JSON;
 
 /** Every secret and all data in these tests have the word PLANTED. */
 final class ReportCommandTest {

@@ -2,7 +2,6 @@ package io.arkeeper.cli.command.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.ensemble.HttpGet;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.jr.ob.JSON;
 
 /** What {@code upgrade} shows and refuses, with the real chart, Helm's own rendering and a fake cluster. */
 final class UpgradeCommandIT {

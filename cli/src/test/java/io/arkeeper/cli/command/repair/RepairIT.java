@@ -2,7 +2,6 @@ package io.arkeeper.cli.command.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.MemberTraining;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.ensemble.ClientProcess;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** Disks that are lost or damaged, and the commands that repair them, with real members and acknowledged writes. */
 final class RepairIT {

@@ -3,7 +3,6 @@ package io.arkeeper.cli.kube.state;
 import static io.arkeeper.cli.testing.Snapshots.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.status.StatusReport;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.kube.api.MissingRight;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.jr.ob.JSON;
 
 final class ClusterStatusTest {
 

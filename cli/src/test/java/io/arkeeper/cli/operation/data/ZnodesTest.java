@@ -3,7 +3,6 @@ package io.arkeeper.cli.operation.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet.Answer;
 import io.arkeeper.cli.ensemble.MemberReports;
@@ -26,6 +25,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import tools.jackson.jr.ob.JSON;
 
 /** Members that fail, or answer what they should not. {@code ZnodesST} has real ones. */
 final class ZnodesTest {

@@ -3,7 +3,6 @@ package io.arkeeper.cli.operation.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.Run;
 import io.arkeeper.cli.command.CliContext;
 import io.arkeeper.cli.failure.ExitCode;
@@ -13,7 +12,6 @@ import io.arkeeper.cli.testing.FakeCluster;
 import io.arkeeper.cli.testing.HelmSecret;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.jr.ob.JSON;
 
 /** Another change comes between a command's plan and its change. Helm has no API server here, so it changes nothing. */
 final class TwoChangesIT {
@@ -136,11 +135,7 @@ final class TwoChangesIT {
     }
 
     private static String render(Path chart, Map<String, Object> values) {
-        try {
-            return new ChartRenderer(chart, Optional.empty())
-                    .render("myzk", "prod", new ChartValues(List.of(JSON.std.asString(values))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new ChartRenderer(chart, Optional.empty())
+                .render("myzk", "prod", new ChartValues(List.of(JSON.std.asString(values))));
     }
 }

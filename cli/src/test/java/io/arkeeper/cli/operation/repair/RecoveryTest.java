@@ -3,7 +3,6 @@ package io.arkeeper.cli.operation.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.local.LocalMembers;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import tools.jackson.jr.ob.JSON;
 
 /** Which requests a recovery sends, to which members, and in which order; the members are fakes. */
 final class RecoveryTest {

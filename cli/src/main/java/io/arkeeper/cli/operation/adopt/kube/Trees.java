@@ -1,8 +1,8 @@
 package io.arkeeper.cli.operation.adopt.kube;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
+import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.Tree;
 import java.io.IOException;
 import java.util.Collection;
@@ -61,7 +61,7 @@ final class Trees {
     /** @param what names the text in messages */
     static Tree parse(String what, String json) {
         try {
-            return Tree.of(what, JSON.std.mapFrom(json));
+            return Tree.of(what, JsonText.parse(json));
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.CLUSTER_FAILED, "%s is '%s', expected a JSON object".formatted(what, json));

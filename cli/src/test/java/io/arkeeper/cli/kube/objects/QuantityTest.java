@@ -20,13 +20,23 @@ final class QuantityTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1Gi, 1024Mi", "1000m, 1", "0.1, 100m"})
+    @CsvSource({
+        "1Gi, 1024Mi",
+        "1000m, 1",
+        "0.1, 100m",
+        ".5, 500m",
+        "+1., 1",
+        "1E, 1e18",
+        "1E3, 1k",
+        "1e-3, 1m",
+        "1Pi, 1024Ti"
+    })
     void theSameAmountCanBeWrittenInSeveralWays(String one, String other) {
         assertThat(Quantity.of(one).compareTo(Quantity.of(other))).isZero();
     }
 
     @ParameterizedTest
-    @CsvSource({"many", "''", "1Xi"})
+    @CsvSource({"many", "''", "1Xi", "Gi", "1GB", "1.2.3", "1e9999999999", "1e2000000000"})
     void whatIsNoQuantityIsNothing(String text) {
         assertThat(Quantity.of(text)).isEqualTo(Quantity.ZERO);
     }

@@ -80,7 +80,7 @@
         <version.archunit>1.5.1</version.archunit>
         <version.curator>5.9.0</version.curator>
         <version.cyclonedx-core>13.5.0</version.cyclonedx-core>
-        <version.client-java>27.0.1</version.client-java>
+        <version.client-java>28.0.0</version.client-java>
         <version.snakeyaml>2.7</version.snakeyaml>
         <version.error-prone>2.54.0</version.error-prone>
         <version.nullaway>0.14.4</version.nullaway>
@@ -502,7 +502,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-enforcer-plugin</artifactId>
-                    <version>3.7.0</version>
+                    <version>3.8.0</version>
                 </plugin>
                 <plugin>
                     <groupId>com.diffplug.spotless</groupId>

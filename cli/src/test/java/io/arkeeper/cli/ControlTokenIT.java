@@ -7,7 +7,6 @@ import io.arkeeper.cli.kube.api.Cluster;
 import io.arkeeper.cli.kube.api.Cluster.PodName;
 import io.arkeeper.cli.testing.StandInCluster;
 import io.arkeeper.cli.testing.StandInServer;
-import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,19 +105,6 @@ final class ControlTokenIT {
                     .startsWith("its token cannot be read: ")
                     .contains("overloaded or restarting");
         }
-    }
-
-    @Test
-    void theTokenIsRefusedForTheImageOfOldMembers() throws IOException {
-        cluster.members().say(MemberReport.PATH, "{\"version\": \"0.3.0\"}");
-
-        Run refused = run("upgrade", "--dry-run", "--set", "auth.controlToken=true");
-
-        assertThat(refused.exitCode()).as(refused.toString()).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(refused.err()).contains("auth.controlToken needs members of version 0.4.0 or newer");
-        assertThat(run("upgrade", "--dry-run", "--set", "auth.controlToken=true,image.tag=newer")
-                        .exitCode())
-                .isZero();
     }
 
     private Run run(String... arguments) throws IOException {

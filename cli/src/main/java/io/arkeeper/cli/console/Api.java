@@ -88,9 +88,7 @@ record Api(ConsoleServer.Settings settings, RenewedEnsemble renewed, Listener li
                 history(ensemble, progress)
                         .inTimeline(Math.toIntExact(request.number("timeline")))
                         .difference(request.text("path"), request.text("from"), request.text("to"));
-            case "/api/export" ->
-                new Transfer(ensemble, progress)
-                        .export(request.text("path"), request.isSet("allowChanges"), progress.parts());
+            case "/api/export" -> new Transfer(ensemble, progress).export(request.text("path"), progress.parts());
             case "/api/backup" -> tasks(ensemble, progress).list(false);
             default -> throw unknown();
         };

@@ -2,7 +2,6 @@ package io.arkeeper.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.arkeeper.core.Cause;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.EnsembleReport;
 import io.arkeeper.core.report.MemberReport;
@@ -50,13 +49,6 @@ final class MemberReportsTest {
                         .as(EnsembleReport.class)
                         .toMap()))
                 .isEqualTo(json);
-    }
-
-    @Test
-    void aMemberOfTheFirstVersionGetsTheCauseOfItsState() {
-        assertThat(MemberReports.read(MEMBER.replace("\"cause\":\"stopping\",", ""))
-                        .flatMap(MemberReport::cause))
-                .hasValue(Cause.DATABASE_UNREADABLE);
     }
 
     @Test

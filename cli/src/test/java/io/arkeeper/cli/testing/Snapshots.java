@@ -7,7 +7,6 @@ import io.arkeeper.cli.kube.objects.EventView;
 import io.arkeeper.cli.kube.objects.NodeOutage;
 import io.arkeeper.cli.kube.objects.PodView;
 import io.arkeeper.cli.kube.objects.Quantity;
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.cli.kube.release.ManualEdit;
 import io.arkeeper.cli.kube.release.TreeDiff.Change;
@@ -38,7 +37,7 @@ public final class Snapshots {
     private boolean noticed = true;
     private boolean deletesItsClaims;
     private boolean isEphemeral;
-    private Optional<RolloutHold> hold = Optional.empty();
+    private boolean isHeld;
     private Set<String> rolling = new TreeSet<>();
     private final Map<String, PodView> pods = new LinkedHashMap<>();
     private final Map<String, MemberReport> members = new LinkedHashMap<>();
@@ -116,7 +115,7 @@ public final class Snapshots {
                 isEphemeral,
                 false,
                 0,
-                Optional.empty());
+                false);
     }
 
     public static Snapshots of(int servers) {
@@ -302,8 +301,8 @@ public final class Snapshots {
     }
 
     /** An upgrade replaces the voters' pods itself. */
-    public Snapshots held(RolloutHold reason) {
-        hold = Optional.of(reason);
+    public Snapshots held() {
+        isHeld = true;
         return this;
     }
 
@@ -365,9 +364,9 @@ public final class Snapshots {
                         scaledBy,
                         deletesItsClaims,
                         isEphemeral,
-                        hold.isPresent(),
+                        isHeld,
                         partition,
-                        hold))
+                        isHeld))
                 .filter(there -> installed);
         return new EnsembleSnapshot(
                 "admin",

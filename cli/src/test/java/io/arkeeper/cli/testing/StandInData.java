@@ -83,6 +83,7 @@ public final class StandInData {
         return Optional.ofNullable(
                 switch (path) {
                     case "/copies" -> "{\"copies\": []}";
+                    case "/room" -> "{}";
                     case "/backup" -> "2026-11-23T12:00:00Z";
                     case "/backup/program" -> "{\"heapBytes\": 100000000}";
                     case "/disk" -> """

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The answer at {@link #PATH}: what a member's volumes have room for in a repair. Members before version 0.6.0 lack the path.
+ * The answer at {@link #PATH}: what a member's volumes have room for in a repair.
  *
  * @param snapshotBytes the size of its newest snapshot
  * @param treeBytes at most the size of its own data as a snapshot

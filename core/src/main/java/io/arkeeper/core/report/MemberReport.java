@@ -27,12 +27,11 @@ import java.util.Optional;
  * @param servers the wanted number of voters
  * @param ensemble the ID of the ensemble that its volume belongs to
  * @param proposal the ID that a member with an empty volume proposes for a new ensemble
- * @param load empty before its database is loaded, and before version 0.3.0
+ * @param load empty before its database is loaded
  * @param backup empty unless it leads and has a {@code backup.target}
  * @param tls empty if it has no certificate
  * @param applyFailure why it does not start; or, if it is not {@code BROKEN}, why its run before has ended
  * @param unreachable addresses of members that answer none of its connections; only with {@code rbac.markUnreachable}
- * @param healing empty before version 0.5.0
  * @param replaces the IDs of the ensembles that restores have replaced by this one; only while it serves
  * @param lostWrites what the ensemble had lost when this process began to lead; reported for a day
  */
@@ -122,19 +121,6 @@ public record MemberReport(
         return adoption.filter(AdoptionReport::isPending).isPresent();
     }
 
-    /** Whether it runs version 0.1 or 0.2. */
-    public boolean isBefore030() {
-        return version.filter(number -> number.matches("0\\.[12]\\..*")).isPresent();
-    }
-
-    public boolean isBefore040() {
-        return version.filter(number -> number.matches("0\\.[123]\\..*")).isPresent();
-    }
-
-    public boolean isBefore050() {
-        return version.filter(number -> number.matches("0\\.[1234]\\..*")).isPresent();
-    }
-
     /** The transactions of its log that keep it from starting. */
     public Optional<ApplyFailure> failsToStartAt() {
         return applyFailure.filter(_ -> cause.equals(Optional.of(Cause.TRANSACTION_FAILED)));
@@ -196,20 +182,7 @@ public record MemberReport(
         if (fields.isTrue("ready")) {
             return Optional.empty();
         }
-        Optional<String> label = fields.text("cause");
-        return label.isPresent() ? Cause.of(label.get()) : fields.text("state").flatMap(MemberReport::causeOfState);
-    }
-
-    /** Members of version 0.1.0 report no cause. These states have only one. */
-    private static Optional<Cause> causeOfState(String state) {
-        return switch (state) {
-            case "CHECKING_DISK", "STARTING" -> Optional.of(Cause.STARTING);
-            case "WAITING_FOR_SPACE" -> Optional.of(Cause.DISK_FULL);
-            case "WAITING_FOR_NAME" -> Optional.of(Cause.NAME_UNRESOLVED);
-            case "BROKEN" -> Optional.of(Cause.DATABASE_UNREADABLE);
-            case "STOPPING" -> Optional.of(Cause.STOPPING);
-            default -> Optional.empty();
-        };
+        return fields.text("cause").flatMap(Cause::of);
     }
 
     /** By the member's own clock. */

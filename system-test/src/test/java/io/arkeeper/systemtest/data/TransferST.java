@@ -11,12 +11,10 @@ import io.arkeeper.testing.JsonFields;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Random;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,30 +26,6 @@ final class TransferST {
 
     @TempDir
     private Path root;
-
-    @Test
-    @Tag("internet") // fetches the libraries of the released member
-    void withALeaderOfVersion030_anImportWarnsOfVersions_andWritesTheRest(@TempDir Path home) throws Exception {
-        ReleasedMember release = ReleasedMember.of("6bf0658b", home);
-        try (LocalShell shell = new LocalShell(root, release.distribution().home())) {
-            shell.run(UP);
-            release.upgrade(); // the program is of this build, and the member that runs is not
-            try (ZooKeeper client = shell.connect()) {
-                for (String path : List.of("/a", "/b")) {
-                    client.create(path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                }
-                for (int i = 0; i < 5; i++) {
-                    client.setData("/a", new byte[i], -1);
-                }
-
-                assertThat(shell.run("arkeeper export /a --file a.gz; arkeeper import a.gz --to /b"))
-                        .containsSubsequence("the data version of /b cannot be set", "checked just before", "Imported");
-
-                Stat stat = client.exists("/b", false);
-                assertThat(List.of(stat.getDataLength(), stat.getVersion())).containsExactly(4, 1);
-            }
-        }
-    }
 
     @Test
     void aSubtreeMovesAsOneFile_andRefusalsChangeNothing() throws Exception {

@@ -8,7 +8,6 @@ import io.arkeeper.cli.text.ShellWord;
 import io.arkeeper.core.Printable;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.history.Incident;
-import io.arkeeper.core.history.Operation;
 import io.arkeeper.core.history.RestorePoint;
 import io.arkeeper.core.history.UndoEffect;
 import io.arkeeper.core.history.UndoEffect.Kind;
@@ -154,11 +153,6 @@ final class UndoText {
                     "To undo the deletion of %s and all later changes there, run:".formatted(znodes(deletion)),
                     incident.get().undo());
             return;
-        }
-        if (history.read().incidents().isEmpty() && change.operation() == Operation.DELETE) {
-            lines.add(
-                    "These members join only the deletions of one session, so the command below may bring back only a part:"
-                            + " check its list, or upgrade the release.");
         }
         furtherEffects(change.restorePoint().orElseThrow(), change.at().zxid());
         long below = change.undo().orElseThrow().deletedBelow();

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "5:not installed",
             "6:refused: its node is ready, or the member still serves",
             "10:it did not serve in time",
-            "16:refused: no other node fits, an admission policy denies the new pod, or the other members are too old to refuse the old pod"
+            "16:refused: no other node fits, or an admission policy denies the new pod"
         })
 final class MemberReplaceCommand extends ReleaseCommand {
     @Parameters(index = "0", paramLabel = "POD", description = "The pod, or a voter's ordinal.")

@@ -38,12 +38,12 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {
             "0:exported",
-            "2:the path does not exist or holds too much, the file exists, the members are older than 0.3.0, or options or a kubeconfig cannot be used",
+            "2:the path does not exist or holds too much, the file exists, the members are older than 0.6.0, or options or a kubeconfig cannot be used",
             "4:no voter serves",
             "5:not running, or not installed",
             "7:the file cannot be written",
             "8:the program could not run in the pod, or was killed",
-            "18:the subtree could not be read, or kept changing on members of version 0.3.0"
+            "18:the subtree could not be read"
         })
 public final class ExportCommand implements Callable<Integer> {
     @Mixin
@@ -57,8 +57,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Option(
             names = "--allow-changes",
-            description =
-                    "Only for members of version 0.3.0: if the subtree keeps changing, take each znode as it is when it is read.")
+            description = "Has no effect: an export has the state of one zxid, also while clients change the subtree.")
     boolean allowChanges;
 
     @Option(
@@ -100,9 +99,8 @@ public final class ExportCommand implements Callable<Integer> {
         try (Ensemble ensemble = where.running(name, cli)) {
             Transfer transfer = new Transfer(ensemble, cli.listener(notes, false), member);
             Exported result = isPiped
-                    ? transfer.export(
-                            path, allowChanges, new FileOutputStream(FileDescriptor.out)) // System.out hides failures
-                    : transfer.export(path, allowChanges, to);
+                    ? transfer.export(path, new FileOutputStream(FileDescriptor.out)) // System.out hides failures
+                    : transfer.export(path, to);
             result.warnings().forEach(warning -> notes.println("warning: " + warning));
             output.print(
                     isPiped ? err : spec.commandLine().getOut(),

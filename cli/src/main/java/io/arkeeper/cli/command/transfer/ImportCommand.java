@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {
             "0:the ensemble holds the file's znodes, or a dry run found no obstacle",
-            "2:nothing was changed: the file is no export file or too large, a limit or a znode is in the way, it was not confirmed, the target changed after the question, the members are older than 0.3.0, or options or a kubeconfig cannot be used",
+            "2:nothing was changed: the file is no export file or too large, a limit or a znode is in the way, it was not confirmed, the target changed after the question, the members are older than 0.6.0, or options or a kubeconfig cannot be used",
             "4:no voter serves",
             "5:not running, or not installed",
             "8:the program could not run in the pod, or was killed",

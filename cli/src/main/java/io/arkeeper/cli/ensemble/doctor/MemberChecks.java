@@ -96,7 +96,7 @@ public final class MemberChecks {
                                         FindingCode.DATA_DIFFER,
                                         pod,
                                         "its data differ from the leader's since transaction " + zxid,
-                                        "run `doctor` again in a minute, when members from 0.5.0 on have compared their trees; with older ones, and if no other member says so, `arkeeper member resync %s %s` syncs it from the leader"
+                                        "run `doctor` again in a minute, when the members have compared their trees; if it stays, and no other member says so, `arkeeper member resync %s %s` syncs it from the leader"
                                                 .formatted(pod, release))),
                         member.disk()
                                 .usage()

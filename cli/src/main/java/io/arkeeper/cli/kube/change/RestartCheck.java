@@ -1,6 +1,5 @@
 package io.arkeeper.cli.kube.change;
 
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.kube.state.PodCondition;
 import java.util.HashSet;
@@ -43,14 +42,8 @@ public final class RestartCheck {
 
     /** The same for a change. A new pod helps neither on a node that is down, nor if only this command gets no answer. */
     public static Optional<String> obstacle(EnsembleSnapshot now, VoterRestarts restarts) {
-        if (restarts.hold().isEmpty()) {
-            return new RolloutPlan(now)
-                    .hold(restarts.pods())
-                    .filter(RolloutHold.LEADER_LAST::equals)
-                    .map(_ ->
-                            "members of 0.3.0 with a backup need their leader to restart last, so remove the partition"
-                                    + " from the update strategy")
-                    .or(() -> obstacle(now, restarts.pods()));
+        if (!restarts.isHeld()) {
+            return obstacle(now, restarts.pods());
         }
         return obstacle(
                 now,

@@ -2,7 +2,6 @@ package io.arkeeper.cli.kube.change;
 
 import io.arkeeper.cli.kube.objects.EnsembleSet;
 import io.arkeeper.cli.kube.objects.PodView;
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.kube.state.PodCondition;
 import io.arkeeper.cli.kube.state.RollPlan.Done;
@@ -28,23 +27,18 @@ import java.util.function.Predicate;
 public record RolloutPlan(EnsembleSnapshot now) {
 
     /**
-     * Why Kubernetes must not replace the pods; empty if it may.
+     * Whether Kubernetes must not replace the pods.
      *
      * @param outdated the voters' pods that need the new revision
      */
-    public Optional<RolloutHold> hold(List<String> outdated) {
+    public boolean needsHold(List<String> outdated) {
         if (outdated.isEmpty() || now.servers() <= 1) {
-            return Optional.empty();
+            return false;
         }
-        boolean hasBackup = now.members().values().stream()
-                .anyMatch(member -> member.backup().isPresent());
-        if (hasBackup && outdated.stream().anyMatch(this::mayReuseZxid)) {
-            return Optional.of(RolloutHold.LEADER_LAST);
-        }
-        boolean isUnsafe = passesOver(outdated, pod -> !serves(pod))
+        return now.isHeld()
+                || passesOver(outdated, pod -> !serves(pod))
                 || hasRefusingVoter()
                 || now.restartRule().joinObstacle().isPresent();
-        return now.hold().or(() -> Optional.of(RolloutHold.QUORUM).filter(_ -> isUnsafe));
     }
 
     /**
@@ -162,10 +156,6 @@ public record RolloutPlan(EnsembleSnapshot now) {
 
     private List<String> voters() {
         return now.set().map(EnsembleSet::podNames).orElse(List.of());
-    }
-
-    private boolean mayReuseZxid(String pod) {
-        return now.member(pod).flatMap(MemberReport::version).orElse("").startsWith("0.3.");
     }
 
     private boolean serves(String pod) {

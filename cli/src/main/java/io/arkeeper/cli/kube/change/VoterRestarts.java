@@ -1,7 +1,6 @@
 package io.arkeeper.cli.kube.change;
 
 import io.arkeeper.cli.kube.objects.EnsembleSet;
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.objects.StatefulSetView;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import java.util.List;
@@ -11,10 +10,10 @@ import java.util.Optional;
  * The voters that a change restarts, including those that an earlier change has left.
  *
  * @param pods in the order of their restarts
- * @param hold why the command replaces them; empty if Kubernetes does
+ * @param isHeld whether the command replaces them, and not Kubernetes
  * @param isManual whether the user has set OnDelete or a partition, which the command never overrides
  */
-public record VoterRestarts(List<String> pods, Optional<RolloutHold> hold, boolean isManual) {
+public record VoterRestarts(List<String> pods, boolean isHeld, boolean isManual) {
 
     /**
      * @param before the voters' StatefulSet as the release has it
@@ -24,7 +23,7 @@ public record VoterRestarts(List<String> pods, Optional<RolloutHold> hold, boole
     public static VoterRestarts of(
             EnsembleSnapshot now, Optional<StatefulSetView> before, StatefulSetView wanted, List<String> changed) {
         if (wanted.isOnDelete()) {
-            return new VoterRestarts(List.of(), Optional.empty(), true);
+            return new VoterRestarts(List.of(), false, true);
         }
         // Helm removes a partition that the release had, and leaves one that was set with kubectl
         int kept = before.flatMap(StatefulSetView::partition).isPresent()
@@ -37,20 +36,14 @@ public record VoterRestarts(List<String> pods, Optional<RolloutHold> hold, boole
                 .toList()
                 .reversed();
         RolloutPlan plan = new RolloutPlan(now);
-        Optional<RolloutHold> hold = plan.hold(pods).filter(_ -> partition == 0);
-        return new VoterRestarts(hold.isPresent() ? plan.order(pods) : pods, hold, partition > 0);
+        boolean isHeld = partition == 0 && plan.needsHold(pods);
+        return new VoterRestarts(isHeld ? plan.order(pods) : pods, isHeld, partition > 0);
     }
 
     /** What the user must know about a hold. */
     public Optional<String> line() {
-        return hold.map(reason -> switch (reason) {
-                    case QUORUM ->
-                        "voters that are down restart first, and a serving voter restarts only if the quorum"
-                                + " holds without it and it can join again";
-                    case LEADER_LAST ->
-                        "the leader restarts last, because members of 0.3.0 with a backup must not win"
-                                + " an election";
-                })
-                .map(why -> why + "; if this command is interrupted, run it again");
+        return Optional.of(
+                        "voters that are down restart first, and a serving voter restarts only if the quorum holds without it and it can join again; if this command is interrupted, run it again")
+                .filter(_ -> isHeld);
     }
 }

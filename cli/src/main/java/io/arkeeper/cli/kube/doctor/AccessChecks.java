@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds settings that defeat a protection. It reads only StatefulSets and ConfigMaps, whose keys are the same since
- * version 0.2.0. The chart's {@code checks/_access.tpl} has the same rules for Helm's notes.
+ * Finds settings that defeat a protection. It reads only StatefulSets and ConfigMaps.
+ * The chart's {@code checks/_access.tpl} has the same rules for Helm's notes.
  */
 public final class AccessChecks {
     private static final Set<String> WORDS_WITH_PATHS = Set.of("dump", "wchc", "wchp", "*");

@@ -257,7 +257,7 @@ public final class Doctor {
                         "run `upgrade` again to continue, unless it still runs; it restarts a serving voter only if the"
                                 + " quorum holds without it"));
         snapshot.updating()
-                .filter(_ -> snapshot.hold().isEmpty())
+                .filter(_ -> !snapshot.isHeld())
                 .ifPresent(pods -> found(
                         FindingCode.UPDATING,
                         "Not yet of the newest revision: %s.".formatted(String.join(", ", pods)),

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param isEphemeral whether a member's data end with its pod
  * @param isOnDelete whether a pod gets the newest revision only when someone deletes it
  * @param partition the lowest ordinal that gets the newest revision
- * @param hold why Kubernetes replaces none of its pods until an upgrade has finished
+ * @param isHeld whether Kubernetes replaces none of its pods until an upgrade has finished
  */
 public record EnsembleSet(
         String name,
@@ -42,7 +42,7 @@ public record EnsembleSet(
         boolean isEphemeral,
         boolean isOnDelete,
         int partition,
-        Optional<RolloutHold> hold) {
+        boolean isHeld) {
 
     /** On the StatefulSet while members are restarted one by one: the ids of the pods to restart. */
     public static final String ROLL = "arkeeper.io/roll";
@@ -70,7 +70,7 @@ public record EnsembleSet(
                 set.podSpec().volume("datadir").filter(VolumeView::endsWithPod).isPresent(),
                 set.isOnDelete(),
                 set.partition().orElse(0),
-                RolloutHold.of(set));
+                set.isHeld());
     }
 
     /** Whether its pods are observers. */

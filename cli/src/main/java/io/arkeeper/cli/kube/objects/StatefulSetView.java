@@ -12,6 +12,9 @@ public record StatefulSetView(Tree object) {
     /** The label that tells voters from observers. */
     public static final String COMPONENT = "app.kubernetes.io/component";
 
+    /** The chart sets it during a hold, and reads it too. */
+    private static final String HOLD = "arkeeper.io/rollout-hold";
+
     public String name() {
         return Metadata.nameOf(object);
     }
@@ -108,6 +111,14 @@ public record StatefulSetView(Tree object) {
     /** Whether a pod gets the newest revision only when it is deleted. */
     public boolean isOnDelete() {
         return updateStrategy().text("type").equals(Optional.of("OnDelete"));
+    }
+
+    /**
+     * Whether {@code upgrade} replaces its pods itself, because Kubernetes would stop a voter that the quorum needs, or one that
+     * cannot join again. The annotation alone holds nothing: it stays if a user sets the strategy back by hand.
+     */
+    public boolean isHeld() {
+        return isOnDelete() && Metadata.annotationsOf(object).text(HOLD).isPresent();
     }
 
     /** Empty if it has none, as the chart's has unless the values set one. */

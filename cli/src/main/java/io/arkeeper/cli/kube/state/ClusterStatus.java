@@ -114,7 +114,7 @@ public final class ClusterStatus {
         snapshot.release().flatMap(HelmRelease::trouble).ifPresent(remarks::add);
         snapshot.unfinishedUpgrade().ifPresent(left -> remarks.add(left + " Run `upgrade` to continue."));
         snapshot.updating()
-                .filter(_ -> snapshot.hold().isEmpty())
+                .filter(_ -> !snapshot.isHeld())
                 .ifPresent(pods -> remarks.add("Not yet of the newest revision: %s; %s."
                         .formatted(
                                 String.join(", ", pods),

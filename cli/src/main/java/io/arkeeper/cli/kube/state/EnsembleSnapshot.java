@@ -14,7 +14,6 @@ import io.arkeeper.cli.kube.objects.ClaimView;
 import io.arkeeper.cli.kube.objects.EnsembleSet;
 import io.arkeeper.cli.kube.objects.EventView;
 import io.arkeeper.cli.kube.objects.PodView;
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.cli.kube.release.ManualEdit;
 import io.arkeeper.cli.kube.state.PodCondition.Absent;
@@ -327,18 +326,19 @@ public record EnsembleSnapshot(
                 && !outdatedVoters().isEmpty();
     }
 
-    /** Present while an upgrade that replaces the voters' pods itself has not finished. */
-    public Optional<RolloutHold> hold() {
-        return set.flatMap(EnsembleSet::hold);
+    /** Whether an upgrade that replaces the voters' pods itself has not finished. */
+    public boolean isHeld() {
+        return set.filter(EnsembleSet::isHeld).isPresent();
     }
 
     /** What that upgrade has left to do, as a sentence. */
     public Optional<String> unfinishedUpgrade() {
-        return hold().map(_ -> "An upgrade started and has not finished; %s."
-                .formatted(
-                        outdatedVoters().isEmpty()
-                                ? "the StatefulSet still has the update strategy OnDelete"
-                                : "still to be restarted: " + String.join(", ", outdatedVoters())));
+        return set.filter(EnsembleSet::isHeld)
+                .map(_ -> "An upgrade started and has not finished; %s."
+                        .formatted(
+                                outdatedVoters().isEmpty()
+                                        ? "the StatefulSet still has the update strategy OnDelete"
+                                        : "still to be restarted: " + String.join(", ", outdatedVoters())));
     }
 
     /** A member whose pod is being deleted may still answer, but the rule must not count on it. */

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.operation.application;
 
 import io.arkeeper.cli.ensemble.Ensemble;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
@@ -15,7 +16,6 @@ import io.arkeeper.cli.operation.top.MovingIn;
 import io.arkeeper.core.application.Application;
 import io.arkeeper.core.report.ApplicationsReport;
 import io.arkeeper.core.report.ApplicationsReport.Login;
-import io.arkeeper.core.report.MemberReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -229,8 +229,11 @@ public final class ApplicationLogins {
         return login.equals(name) ? 1 : Long.parseLong(login.substring(name.length() + 1));
     }
 
+    /** Each change of a password begins with it. */
     private List<MemberApplications> members() {
-        return MemberApplications.ofAll(ensemble, ensemble.status());
+        List<MemberApplications> all = MemberApplications.ofAll(ensemble, ensemble.status());
+        OldMembers.refuse(all.stream().flatMap(each -> each.member().stream()).toList());
+        return all;
     }
 
     private static Stream<Login> known(MemberApplications member) {
@@ -246,10 +249,7 @@ public final class ApplicationLogins {
 
     private Optional<String> obstacle(MemberApplications member) {
         if (member.report().isEmpty()) {
-            return Optional.of(
-                    member.member().filter(MemberReport::isBefore030).isPresent()
-                            ? "runs a version before 0.3.0, which confines no application"
-                            : "does not answer, or does not serve");
+            return Optional.of("does not answer, or does not serve");
         }
         for (Application entry : entries) {
             Optional<ApplicationsReport.State> state = member.report().get().applications().stream()

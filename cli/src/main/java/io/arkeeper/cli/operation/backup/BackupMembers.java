@@ -76,11 +76,6 @@ record BackupMembers(Ensemble client) {
     }
 
     static String accepted(MemberReport member, HttpGet.Answer answer) {
-        if (answer.status() == 404) {
-            throw new CommandFailure(
-                    ExitCode.BAD_INPUT,
-                    "the image of %s is too old for backups; upgrade the release".formatted(member.name()));
-        }
         if (!answer.isSuccess()) {
             throw new CommandFailure(
                     ExitCode.BACKUP_FAILED,

@@ -112,21 +112,9 @@ public final class BackupTasks {
                 .orElse(List.of());
     }
 
-    /**
-     * For the request of an export, an import or a restore: the limits of the tree, and the applications with their quotas.
-     *
-     * @param warns whether the listener hears what the program of an older member does not ensure
-     */
-    public Map<String, Object> limits(boolean warns) throws IOException {
+    /** For the request of an export, an import or a restore: the limits of the tree, and the applications with their quotas. */
+    public Map<String, Object> limits() throws IOException {
         MemberReport member = reader().orElseThrow();
-        if (warns && member.isBefore040()) {
-            listener.warning(
-                    "%s runs a version before 0.4.0: new znodes begin at data version 0, data may arrive before their ACL, a znode that a client recreates meanwhile may be overwritten, and a restore checks no limits; upgrade it first for those"
-                            .formatted(member.name()));
-        }
-        if (member.isBefore030()) {
-            return Map.of();
-        }
         HttpGet.Answer applications = ensemble()
                 .orElseThrow()
                 .getControl(member.name(), Ensemble.controlPort(member), ApplicationsReport.PATH, Ensemble.SHORT);
@@ -144,7 +132,6 @@ public final class BackupTasks {
         return run(task, arguments, differences -> differences.lines().forEach(listener::note));
     }
 
-    /** Members of version 0.1.0 tell their differences to the listener instead. */
     public Tree run(String task, Map<String, Object> arguments, Consumer<PathDifferences> differences)
             throws IOException {
         return run(task, arguments, differences, source.folder().map(BackupFolder::new), "reads the backup");
@@ -184,8 +171,7 @@ public final class BackupTasks {
         request.putAll(source.toMap()).putAll(arguments).put("task", task).put(PathDifferences.WANTED, true);
         AtomicBoolean writes = new AtomicBoolean();
         try (PodProcess program = start(ProgramLine.arguments(heapBytes));
-                WritingProgram writing = new WritingProgram(
-                        program, reader().filter(MemberReport::isBefore040).isEmpty(), listener)) {
+                WritingProgram writing = new WritingProgram(program, listener)) {
             Runnable begin = () -> {
                 if (program.hasEnded()) {
                     requireMemory(program, work);

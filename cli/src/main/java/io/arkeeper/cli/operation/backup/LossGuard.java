@@ -13,18 +13,11 @@ import java.util.Optional;
  *
  * @param present when the command began
  * @param ownZnodes how many znodes the members create themselves, which those of a new ensemble may still be doing
- * @param known what the command has found itself, because the members' image is too old to tell
  */
-record LossGuard(
-        BackupMembers members,
-        PresentData present,
-        long ownZnodes,
-        Optional<Loss> known,
-        boolean accepted,
-        Listener listener) {
+record LossGuard(BackupMembers members, PresentData present, long ownZnodes, boolean accepted, Listener listener) {
 
     Optional<String> loss(Prepared result) {
-        return result.unsaved().loss().or(() -> known.map(Loss::sentence));
+        return result.unsaved().loss();
     }
 
     void require(Optional<String> loss) {

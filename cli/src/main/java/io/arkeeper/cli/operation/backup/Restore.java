@@ -1,10 +1,10 @@
 package io.arkeeper.cli.operation.backup;
 
 import io.arkeeper.cli.ensemble.Ensemble;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
-import io.arkeeper.core.backup.Loss;
 import io.arkeeper.core.backup.Moment;
 import io.arkeeper.core.backup.PathDifferences;
 import io.arkeeper.core.backup.ProgramResults.PathRestored;
@@ -45,9 +45,9 @@ public final class Restore {
         this.choices = choices;
         this.listener = listener;
         this.members = new BackupMembers(ensemble);
+        OldMembers.refuse(members.reports());
         this.present = new PresentReader(members).read();
         this.reader = members.reader();
-        OldImageChecks.requireOptions(reader, choices);
         this.tasks = BackupTasks.in(members, reader, choices.source(), listener);
     }
 
@@ -59,24 +59,18 @@ public final class Restore {
         return choices.dryRun() ? full.rehearse(request(), guard) : full.run(request(), guard, timeout);
     }
 
-    /** @param differences hears of them before the question; members of version 0.1.0 tell the listener instead */
+    /** @param differences hears of them before the question */
     public RestoreResult.OfPath path(String znode, Consumer<PathDifferences> differences) throws IOException {
-        LossGuard guard = guard();
-        guard.require(guard.known().map(Loss::sentence));
+
         if (!reader.ready()) {
             throw new CommandFailure(
                     ExitCode.NO_QUORUM,
                     "no member serves, and --path writes like a client; fix that first, or restore without --path");
         }
-        if (reader.isBefore030()) {
-            listener.warning(
-                    "%s runs a version before 0.3.0, so the restore may miss the kinds of existing znodes, quotas, and ACLs that are in no backup; upgrade it first for those"
-                            .formatted(reader.name()));
-        }
         FieldWriter request = request()
                 .put("path", znode)
                 .put("user", members.client().user())
-                .putAll(tasks.limits(true));
+                .putAll(tasks.limits());
         return new RestoreResult.OfPath(tasks.run("path", request.toMap(), differences)
                 .as(PathRestored.class)
                 .changes());
@@ -93,19 +87,7 @@ public final class Restore {
     }
 
     private LossGuard guard() throws IOException {
-        Optional<Loss> known = OldImageChecks.areNeeded(reader) ? checkForOldImage() : Optional.empty();
         long ownZnodes = members.programContext(reader).number("ownZnodes").orElse(0L);
-        return new LossGuard(members, present, ownZnodes, known, choices.acceptLoss() || choices.dryRun(), listener);
-    }
-
-    private Optional<Loss> checkForOldImage() throws IOException {
-        if (choices.timeline().isPresent()) {
-            throw new CommandFailure(
-                    ExitCode.BAD_INPUT,
-                    "the image of %s is too old for --timeline; upgrade the release".formatted(reader.name()));
-        }
-        OldImageChecks checks = new OldImageChecks(tasks.list(false).periods(), present);
-        checks.require(choices.moment());
-        return checks.loss();
+        return new LossGuard(members, present, ownZnodes, choices.acceptLoss() || choices.dryRun(), listener);
     }
 }

@@ -2,8 +2,6 @@ package io.arkeeper.cli.operation.backup;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.core.backup.Loss;
-import io.arkeeper.core.backup.ProgramResults.Unsaved;
 import io.arkeeper.core.backup.ProgramResults.Verified;
 import io.arkeeper.core.report.PresentData;
 import java.io.IOException;
@@ -33,7 +31,8 @@ public record VerifiedBackup(String target, Optional<String> behind) {
             Verified result = tasks.run("verify", Map.of("all", all, "present", present.toMap()))
                     .as(Verified.class);
             String target = result.target();
-            Optional<String> behind = tasks.source().isOwnTarget() ? loss(result.unsaved(), present) : Optional.empty();
+            Optional<String> behind =
+                    tasks.source().isOwnTarget() ? result.unsaved().loss() : Optional.empty();
             if (behind.isPresent() && present.leaderTime().isPresent()) {
                 throw new CommandFailure(
                         ExitCode.NOT_VERIFIED,
@@ -44,15 +43,5 @@ public record VerifiedBackup(String target, Optional<String> behind) {
         } finally {
             members.get().refresh(); // the leader reports the outcome
         }
-    }
-
-    /** The program of version 0.1.0 knows of no loss. */
-    private static Optional<String> loss(Unsaved result, PresentData present) {
-        if (result.saved().isPresent()) {
-            return result.loss();
-        }
-        return present.archived() < 0
-                ? Optional.empty()
-                : Loss.of(present.archived(), present.zxid(), Optional.empty()).map(Loss::sentence);
     }
 }

@@ -17,13 +17,10 @@ final class WritingProgram implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final PodProcess program;
-    private final boolean listens;
     private final Listener listener;
     private final Thread hook = new Thread(this::stop, "stop-writing");
 
-    /** @param listens false for a program of version 0.3.0, which is ended at once */
-    WritingProgram(PodProcess program, boolean listens, Listener listener) {
-        this.listens = listens;
+    WritingProgram(PodProcess program, Listener listener) {
         this.program = program;
         this.listener = listener;
     }
@@ -39,7 +36,7 @@ final class WritingProgram implements AutoCloseable {
             program.input()
                     .write(new ProgramLine(ProgramLine.Kind.NONE, "").line().getBytes(UTF_8));
             program.input().flush();
-            program.exitCode(listens ? STOP_TIMEOUT : Duration.ZERO);
+            program.exitCode(STOP_TIMEOUT);
         } catch (IOException e) {
             // it has ended already: a terminal sends Ctrl-C to it too
         } catch (InterruptedException e) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.ParallelRequests;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
@@ -35,7 +36,6 @@ final class DataMembers {
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(35); // a member closes the connection after 30 s
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int OK = 200;
-    private static final int EARLIER_RELEASE = 404;
     private static final int NOT_NOW = 503; // and nothing was changed
     private static final int UNFINISHED = 502;
 
@@ -70,6 +70,14 @@ final class DataMembers {
                                 .thenComparing(leader(state)::contains))
                         .toList(),
                 Optional.empty());
+    }
+
+    /** The known state can be from before an upgrade, so only a new one leads to a refusal. */
+    void refuseOld() {
+        if (state().members().values().stream().anyMatch(OldMembers::isOld)) {
+            known = Optional.empty();
+            OldMembers.refuse(state().members().values());
+        }
     }
 
     Reply change(DataRequest request, String path) {
@@ -115,17 +123,17 @@ final class DataMembers {
                 if (status == OK) {
                     return new Reply(pod, fields(pod, answer));
                 }
-                if (status >= 400 && status < 500 && status != EARLIER_RELEASE) {
+                if (status >= 400 && status < 500) {
                     throw new CommandFailure(ExitCode.BAD_INPUT, plain(answer.body()));
                 }
                 known = Optional.empty();
-                if (changes && !answer.isUnsent() && status != NOT_NOW && status != EARLIER_RELEASE) {
+                if (changes && !answer.isUnsent() && status != NOT_NOW) {
                     throw unfinished(pod, answer, changedPath.get());
                 }
                 failed.put(pod, answer);
             }
             known = Optional.empty();
-            if (round > 0 && (isEarlierRelease(failed) || System.nanoTime() - start > patience.toNanos())) {
+            if (round > 0 && System.nanoTime() - start > patience.toNanos()) {
                 throw noAnswer(state, failed);
             }
             if (round > 0) {
@@ -145,12 +153,6 @@ final class DataMembers {
     }
 
     private CommandFailure noAnswer(EnsembleState state, Map<String, HttpGet.Answer> failed) {
-        if (isEarlierRelease(failed)) {
-            return new CommandFailure(
-                    ExitCode.MEMBER_FAILED,
-                    "the Arkeeper version of %s is too old to show znodes; upgrade %s first"
-                            .formatted(String.join(", ", failed.keySet()), ensemble.name()));
-        }
         List<String> reasons = new ArrayList<>();
         failed.forEach((pod, answer) -> reasons.add(pod + ": " + plain(answer.body())));
         return new CommandFailure(
@@ -161,10 +163,6 @@ final class DataMembers {
                                 failed.isEmpty() ? state.health().sentence() : String.join("; ", reasons),
                                 ensemble.name(),
                                 ensemble.options()));
-    }
-
-    private static boolean isEarlierRelease(Map<String, HttpGet.Answer> failed) {
-        return !failed.isEmpty() && failed.values().stream().allMatch(answer -> answer.status() == EARLIER_RELEASE);
     }
 
     private EnsembleState state() {

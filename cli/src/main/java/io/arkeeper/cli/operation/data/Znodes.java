@@ -223,6 +223,7 @@ public final class Znodes {
 
     /** Reads first: that finds a new leader while the request can still be repeated. */
     private Change change(String path, byte[] data) {
+        members.refuseOld();
         String user = ensemble.user();
         Tree state = members.read(new DataRequest.State()).fields();
         long limit = state.as(DataAnswer.Limits.class).requestBytes();

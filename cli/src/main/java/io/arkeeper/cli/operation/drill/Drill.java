@@ -4,6 +4,7 @@ import io.arkeeper.cli.ensemble.ClientProcess;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.EnsembleState.MemberPod;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.RestartRule;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.ensemble.health.EnsembleHealth;
@@ -42,6 +43,7 @@ public record Drill(Ensemble ensemble, Listener listener) {
 
     public DrillResult run() throws InterruptedException {
         EnsembleState start = ensemble.state();
+        OldMembers.refuse(start.members().values());
         ensemble.place().ifPresent(place -> requireConsent(start, place));
         EnsembleState agreed = ensemble.state(); // the question may have taken long
         EnsembleHealth before = agreed.health();

@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.drill;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.EnsembleState.MemberPod;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.health.EnsembleHealth;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
@@ -34,6 +35,7 @@ public final class DrillLoad {
     /** Writes while {@code shouldContinue} is true. */
     public DrillResult run(BooleanSupplier shouldContinue) throws InterruptedException {
         EnsembleState start = ensemble.state();
+        OldMembers.refuse(start.members().values());
         if (!start.health().hasQuorum()) {
             throw new CommandFailure(ExitCode.NO_QUORUM, start.health().sentence());
         }

@@ -103,7 +103,7 @@ public record History(BackupTasks tasks, UndoCommand undo, Optional<Integer> tim
     }
 
     /**
-     * What the undo of a change does besides undoing it. Nothing was compared if the members are older than 0.4.0, or a
+     * What the undo of a change does besides undoing it. Nothing was compared if a
      * part of the backup cannot be read.
      *
      * @param last the zxid with which the change is complete

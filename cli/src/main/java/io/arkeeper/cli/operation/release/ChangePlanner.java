@@ -1,5 +1,6 @@
 package io.arkeeper.cli.operation.release;
 
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
@@ -13,7 +14,6 @@ import io.arkeeper.cli.kube.change.LiveObjects;
 import io.arkeeper.cli.kube.change.UpgradeDryRun;
 import io.arkeeper.cli.kube.change.UpgradePlan;
 import io.arkeeper.cli.kube.change.VoterRestarts;
-import io.arkeeper.cli.kube.objects.ContainerView;
 import io.arkeeper.cli.kube.objects.EnsembleSet;
 import io.arkeeper.cli.kube.objects.Metadata;
 import io.arkeeper.cli.kube.objects.PodView;
@@ -33,7 +33,6 @@ import io.arkeeper.cli.kube.release.OtherChart;
 import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.kube.storage.GrowthPlan;
-import io.arkeeper.core.ControlToken;
 import io.arkeeper.core.disk.VolumeOrigin;
 import io.arkeeper.core.json.Tree;
 import java.time.Duration;
@@ -60,6 +59,7 @@ record ChangePlanner(ClusterRelease target, Supplier<ChartRenderer> chart) {
         RenderedManifest after = target.render(chart.get(), values);
         EnsembleSnapshot now =
                 ELECTION.lastRead(() -> target.snapshots().read().requireAnswers(), read -> !mayBeElecting(read));
+        OldMembers.refuse(now.members().values());
         RenderedManifest before = RenderedManifest.of(base.release().manifest());
         HelmRelease compared = base.applied(target);
         RenderedManifest applied = RenderedManifest.of(compared.manifest());
@@ -89,7 +89,6 @@ record ChangePlanner(ClusterRelease target, Supplier<ChartRenderer> chart) {
             }
             throw new CommandFailure(ExitCode.BAD_INPUT, refusals);
         }
-        refuseTokenForOldImage(now, after);
         PreflightChecks preflight = new PreflightChecks(target, after);
         List<Check> checks = new ArrayList<>(preflight.secrets());
         ExtraObjectsCheck extras = preflight.extras();
@@ -129,7 +128,7 @@ record ChangePlanner(ClusterRelease target, Supplier<ChartRenderer> chart) {
         if (MemoryRequestCheck.of(before).isEmpty()) {
             MemoryRequestCheck.of(after).ifPresent(checks::add);
         }
-        new HeapCheck(target, now).against(after).ifPresent(checks::add);
+        new HeapCheck(now).against(after).ifPresent(checks::add);
         return new PlannedChange(
                 base,
                 values,
@@ -178,28 +177,6 @@ record ChangePlanner(ClusterRelease target, Supplier<ChartRenderer> chart) {
                                     target.place(),
                                     other.get(),
                                     ReleaseGuard.moveOver()));
-        }
-    }
-
-    /** The chart refuses an old tag, but cannot tell the version of a digest. The running members can. */
-    private static void refuseTokenForOldImage(EnsembleSnapshot now, RenderedManifest after) {
-        ContainerView container =
-                after.statefulSet().orElseThrow().podSpec().member().orElseThrow();
-        boolean hasToken = container.env().stream()
-                .anyMatch(variable -> variable.requiredText("name").equals(ControlToken.VARIABLE));
-        String image = container.requiredImage();
-        boolean isOld = now.members().values().stream()
-                .filter(member -> member.version().orElse("").matches("0[.][123][.].*"))
-                .flatMap(member -> now.pod(member.name()).stream())
-                .anyMatch(running -> now.set()
-                        .filter(set -> set.image().equals(image)
-                                && set.updateRevision().equals(running.revision()))
-                        .isPresent());
-        if (hasToken && isOld) {
-            throw new CommandFailure(
-                    ExitCode.BAD_INPUT,
-                    "auth.controlToken needs members of version 0.4.0 or newer, and the image %s is older; add -f with the new arkeeper-values.yaml. Nothing was changed."
-                            .formatted(image));
         }
     }
 

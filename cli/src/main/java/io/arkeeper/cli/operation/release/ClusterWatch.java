@@ -68,7 +68,7 @@ final class ClusterWatch {
             if (!now.isNoticed()) {
                 return Optional.empty(); // the revisions are still those before the change
             }
-            if (replaceStuck(now) && now.hold().isPresent()) {
+            if (replaceStuck(now) && now.isHeld()) {
                 return Optional.empty(); // the next step needs a snapshot without these pods
             }
             rolloutWaitsFor = rollout.flatMap(steps -> steps.advance(now));

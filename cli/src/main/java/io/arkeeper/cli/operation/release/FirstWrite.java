@@ -1,24 +1,26 @@
 package io.arkeeper.cli.operation.release;
 
+import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.ParallelRequests;
-import io.arkeeper.cli.kube.change.WriteCheck;
+import io.arkeeper.cli.kube.api.Cluster.PodName;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.core.report.MemberReport;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A test write that starts as soon as there is a quorum, while the last members are still starting. */
 final class FirstWrite {
 
-    private static final String NODE_PREFIX = "arkeeper-write-check-";
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private record Written(String pod, boolean isAcknowledged) {}
 
-    private final WriteCheck check;
+    private final ClusterRelease target;
     private Optional<CompletableFuture<Written>> started = Optional.empty();
 
     FirstWrite(ClusterRelease target) {
-        this.check = new WriteCheck(target.cluster(), target.namespace());
+        this.target = target;
     }
 
     /** The pod that acknowledged the write; empty until it has, and the ensemble has settled. */
@@ -34,8 +36,13 @@ final class FirstWrite {
         return written.isAcknowledged() ? Optional.of(written.pod()) : Optional.empty();
     }
 
+    /** The member itself writes an ephemeral znode, because it may do so whatever the ACLs are. */
     private Written write(MemberReport leader) {
-        String node = NODE_PREFIX + Long.toHexString(System.nanoTime());
-        return new Written(leader.name(), check.writeThrough(leader.name(), leader.controlPort(), node));
+        PodName pod = new PodName(target.namespace(), leader.name());
+        return new Written(
+                leader.name(),
+                target.cluster()
+                        .tell(pod, Ensemble.controlPort(leader), "/write", "", TIMEOUT)
+                        .isSuccess());
     }
 }

@@ -1,12 +1,10 @@
 package io.arkeeper.cli.operation.release;
 
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.core.io.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,8 +13,8 @@ import java.util.stream.Stream;
  */
 record PinnedChart(Path directory) implements AutoCloseable {
 
-    /** @param hold passed as a file, because Helm would keep a value for later upgrades */
-    static PinnedChart of(Path chart, int revision, Optional<RolloutHold> hold) {
+    /** @param isHeld passed as a file, because Helm would keep a value for later upgrades */
+    static PinnedChart of(Path chart, int revision, boolean isHeld) {
         try (Stream<Path> files = Files.walk(chart.toRealPath())) {
             Path original = chart.toRealPath();
             Path copy = Files.createTempDirectory("arkeeper-chart");
@@ -31,8 +29,8 @@ record PinnedChart(Path directory) implements AutoCloseable {
                             .formatted(revision));
             // QuorumGuard has asked the members, so the chart must not refuse because of the pods' readiness.
             Files.writeString(Files.createDirectories(copy.resolve("files")).resolve("quorum-checked"), "true");
-            if (hold.isPresent()) {
-                Files.writeString(copy.resolve("files/rollout-hold"), hold.get().label());
+            if (isHeld) {
+                Files.writeString(copy.resolve("files/rollout-hold"), "quorum");
             }
             return new PinnedChart(copy);
         } catch (IOException e) {

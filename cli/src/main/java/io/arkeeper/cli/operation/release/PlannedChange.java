@@ -50,7 +50,7 @@ record PlannedChange(
         return !plan.isEmpty()
                 || !growth.isEmpty()
                 || !extraLines.isEmpty()
-                || restarts.hold().isPresent()
+                || restarts.isHeld()
                 || hasOtherValues()
                 || !base.release().isDeployed()
                 || !now.edits().isEmpty()
@@ -101,7 +101,7 @@ record PlannedChange(
     /** Whether the user would see the same changes. */
     boolean changesTheSameAs(PlannedChange other) {
         return plan.lines().equals(other.plan.lines())
-                && restarts.hold().equals(other.restarts.hold())
+                && restarts.isHeld() == other.restarts.isHeld()
                 && joinObstacles().equals(other.joinObstacles())
                 && extraLines.equals(other.extraLines)
                 && growthLines.equals(other.growthLines)

@@ -33,7 +33,7 @@ record QuorumGuard(ClusterRelease target, EnsembleSnapshot now) {
             refuseRestartsMeanwhile(servers, plan);
             refuseRemovalsWithoutPermission(servers, before);
         }
-        if (plan.restarts().isEmpty() && now.hold().equals(restarts.hold())) {
+        if (plan.restarts().isEmpty() && now.isHeld() == restarts.isHeld()) {
             return; // the change starts no restart
         }
         // after a renewal, the hold delays the restarts until the members have loaded it
@@ -41,13 +41,13 @@ record QuorumGuard(ClusterRelease target, EnsembleSnapshot now) {
                 && !restarts.pods().isEmpty()
                 && servers > 1
                 && now.health().hasQuorum()
-                && (plan.renewals().isEmpty() || restarts.hold().isEmpty())) {
+                && (plan.renewals().isEmpty() || !restarts.isHeld())) {
             refuseExpired();
         }
         // a hold makes it safe to continue an earlier change, which may be why members are down
         boolean continues = plan.restarts().isEmpty()
                 || now.release().filter(HelmRelease::isPending).isPresent();
-        if (!continues || restarts.hold().isEmpty()) {
+        if (!continues || !restarts.isHeld()) {
             refuseRestarts(restarts);
         }
     }

@@ -1,7 +1,6 @@
 package io.arkeeper.cli.operation.release;
 
 import io.arkeeper.cli.helm.HelmReleases.HelmFailure;
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.preflight.CertificateClocks;
 import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.core.InvalidSettings;
@@ -20,12 +19,12 @@ record ReleaseChange(ClusterRelease target, PlannedChange planned) {
         base.unlock(target);
         new GrowthSteps(target, base.release()).request(planned.growth());
         new CertificateClocks(target.cluster(), target.namespace()).markDue(planned.premature());
-        return applyAfter(base.release().revision(), planned.restarts().hold());
+        return applyAfter(base.release().revision(), planned.restarts().isHeld());
     }
 
     /** Applies the planned values as the next revision; false if another change came first. */
-    boolean applyAfter(int revision, Optional<RolloutHold> hold) {
-        try (PinnedChart pinned = PinnedChart.of(target.installation().chart(), revision + 1, hold)) {
+    boolean applyAfter(int revision, boolean isHeld) {
+        try (PinnedChart pinned = PinnedChart.of(target.installation().chart(), revision + 1, isHeld)) {
             target.helm(pinned.directory()).upgrade(target.name().text(), target.namespace(), planned.values());
             return true;
         } catch (HelmFailure e) {

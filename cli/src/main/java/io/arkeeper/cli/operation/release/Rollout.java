@@ -4,7 +4,6 @@ import io.arkeeper.cli.kube.api.ApiResource;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.cli.kube.change.RolloutPlan;
 import io.arkeeper.cli.kube.objects.PodView;
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.release.HelmRelease;
 import io.arkeeper.cli.kube.state.EnsembleSnapshot;
 import io.arkeeper.cli.kube.state.PodCondition;
@@ -22,7 +21,7 @@ import java.util.Set;
 /**
  * Replaces the pods that Kubernetes must not, or would not, replace after an upgrade.
  *
- * <p>Only Helm sets and removes a {@link RolloutHold}, each time as a revision of the release. So the hold arrives
+ * <p>Only Helm sets and removes a hold, each time as a revision of the release. So the hold arrives
  * together with the new pod template, and any later revision removes it, even if this command was killed.
  */
 final class Rollout {
@@ -87,8 +86,8 @@ final class Rollout {
 
     private Optional<String> replaceVoters(EnsembleSnapshot now) {
         RolloutPlan plan = new RolloutPlan(now);
-        if (now.hold().isEmpty()) {
-            if (plan.needsTakeOver() && apply(Optional.of(RolloutHold.QUORUM))) {
+        if (!now.isHeld()) {
+            if (plan.needsTakeOver() && apply(true)) {
                 listener.step("another voter is not ready, so this command replaces the remaining pods itself");
             }
             return Optional.empty();
@@ -97,7 +96,7 @@ final class Rollout {
             case RollPlan.Wait(String reason) -> {
                 return Optional.of(reason);
             }
-            case RollPlan.Done _ -> apply(Optional.empty());
+            case RollPlan.Done _ -> apply(false);
             case RollPlan.Restart(String pod, String why) -> {
                 if (isNewest()) {
                     if (PodCondition.of(pod, now).participates()) {
@@ -129,8 +128,8 @@ final class Rollout {
         return !isOvertaken;
     }
 
-    private boolean apply(Optional<RolloutHold> hold) {
-        boolean isApplied = isNewest() && new ReleaseChange(target, planned).applyAfter(revision, hold);
+    private boolean apply(boolean isHeld) {
+        boolean isApplied = isNewest() && new ReleaseChange(target, planned).applyAfter(revision, isHeld);
         if (isApplied) {
             revision++;
         }

@@ -97,7 +97,7 @@ public record Scale(ClusterRelease target, Supplier<ChartRenderer> chart, Listen
 
     /** A different version of the chart may change the pods. The user must decide about that restart separately. */
     private void refuseRestarts(PlannedChange planned) {
-        if (planned.restarts().hold().isPresent() && planned.plan().restarts().isEmpty()) {
+        if (planned.restarts().isHeld() && planned.plan().restarts().isEmpty()) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
                     "an upgrade of %s has not finished; run '%s' first, or add --set servers=%d to that command. Nothing was changed."

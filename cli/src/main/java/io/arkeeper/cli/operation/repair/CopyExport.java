@@ -63,9 +63,7 @@ public record CopyExport(Ensemble ensemble, Path folder) {
         List<Copy> copies = new MemberCopies(ensemble)
                 .of(pod)
                 .orElseThrow(() -> new CommandFailure(
-                        ExitCode.NOT_RUNNING,
-                        "%s does not list its copies; its process must run, with version 0.2.0 or newer"
-                                .formatted(pod)));
+                        ExitCode.NOT_RUNNING, "%s does not list its copies; its process must run".formatted(pod)));
         String wanted = name.replaceFirst("/+$", "");
         String known =
                 copies.isEmpty() ? "none" : copies.stream().map(Copy::name).collect(Collectors.joining(", "));

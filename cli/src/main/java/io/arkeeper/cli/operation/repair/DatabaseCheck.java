@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param asJson whether the report is for programs
  */
 public record DatabaseCheck(List<Path> directories, Optional<Path> txnLog, boolean asJson) {
-    static final String PROGRAM = "io.arkeeper.member.Main";
+    private static final String PROGRAM = "io.arkeeper.member.Main";
 
     public enum Verdict {
         SOUND,

@@ -2,17 +2,14 @@ package io.arkeeper.cli.operation.repair;
 
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
-import io.arkeeper.cli.ensemble.PodProcess;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
-import io.arkeeper.cli.operation.repair.DatabaseCheck.Verdict;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.DataSize;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.recovery.CopyList;
 import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,12 +19,6 @@ import java.util.Optional;
 /** The copies of earlier data that members keep on their volumes. */
 public final class MemberCopies {
 
-    static final String SET_ASIDE = "set-aside";
-    static final String BACKUP = "backup";
-
-    private static final int UNKNOWN_PATH = 404; // the answer of version 0.1.0
-    private static final int LISTING_FAILED = 500;
-    private static final int ATTEMPTS = 3;
     private static final Duration TO_ANSWER = Duration.ofSeconds(30); // the member lists its volumes
 
     private final Ensemble client;
@@ -43,7 +34,7 @@ public final class MemberCopies {
      */
     public record Copy(String pod, String name, Instant made, DataSize size, List<String> folders) {}
 
-    /** @param unlisted the pods that do not answer, or are too old to list their copies */
+    /** @param unlisted the pods that do not answer */
     public record Listing(List<Copy> copies, List<String> unlisted) {}
 
     public Listing list() {
@@ -53,7 +44,7 @@ public final class MemberCopies {
         return new Listing(copies, unlisted);
     }
 
-    /** Empty if the member does not answer, or is too old for it. */
+    /** Empty if the member does not answer. */
     Optional<List<Copy>> of(String pod) {
         return new MemberDisks(client)
                 .self(pod)
@@ -81,77 +72,21 @@ public final class MemberCopies {
     /**
      * Checks that these members can move their data aside and keep their earlier copies.
      *
-     * @throws CommandFailure otherwise, or if that cannot be found out
+     * @throws CommandFailure if one says that it cannot. A member that does not say checks that itself when it gets its order
      */
     public void requireKept(List<MemberReport> members) {
-        List<String> problems = new ArrayList<>();
-        members.forEach(member -> problem(member, SET_ASIDE).ifPresent(problems::add));
-        refuse(problems);
+        refuse(members.stream().flatMap(member -> problem(member).stream()).toList());
+    }
+
+    Optional<String> problem(MemberReport member) {
+        return parse(ask(member))
+                .flatMap(CopyList::refusalIn)
+                .map(why -> "%s: %s. Nothing was changed".formatted(member.name(), why));
     }
 
     static void refuse(List<String> problems) {
         if (!problems.isEmpty()) {
             throw new CommandFailure(ExitCode.BAD_INPUT, problems);
-        }
-    }
-
-    /** @param folder that the member is to make */
-    Optional<String> problem(MemberReport member, String folder) {
-        HttpGet.Answer answer = ask(member);
-        for (int attempt = 1; attempt < ATTEMPTS && leavesOpen(member, answer); attempt++) {
-            answer = ask(member);
-        }
-        if (leavesOpen(member, answer)) {
-            throw new CommandFailure(
-                    ExitCode.NOT_RUNNING,
-                    "%s does not tell whether it keeps its earlier copies (%s); run the same command again. Nothing was changed"
-                            .formatted(member.name(), answer.body().strip()));
-        }
-        Optional<String> problem = answer.status() == UNKNOWN_PATH
-                ? replaced(member, member.disk().path() + "/" + folder)
-                : parse(answer).flatMap(CopyList::refusalIn);
-        return problem.map(why -> "%s: %s. Nothing was changed".formatted(member.name(), why));
-    }
-
-    /** Whether the member may be one that replaces its copy. All that know the path keep theirs, or refuse the order. */
-    private static boolean leavesOpen(MemberReport member, HttpGet.Answer answer) {
-        boolean tells = answer.isSuccess() || answer.status() == UNKNOWN_PATH || answer.status() == LISTING_FAILED;
-        return !tells && (member.version().isEmpty() || member.isBefore030());
-    }
-
-    /** A member of version 0.1.0 keeps one copy, and only its program that checks databases can look for it. */
-    private Optional<String> replaced(MemberReport member, String folder) {
-        String keep =
-                "upgrade the release first, or keep them with 'mv -T %1$s %1$s-1' in its pod (also on the volume of txnLog, if there is one)"
-                        .formatted(folder);
-        return switch (check(member.name(), folder)) {
-            case NO_DATABASE -> Optional.empty();
-            case SOUND, DAMAGED ->
-                Optional.of("its version would replace the earlier data in %s; %s".formatted(folder, keep));
-            case UNREADABLE, UNKNOWN ->
-                Optional.of(
-                        "its version would replace earlier data in %s, and the program that looks for them failed; run the same command again. If there are any, %s"
-                                .formatted(folder, keep));
-        };
-    }
-
-    private static void skipOutput(PodProcess program) {
-        try {
-            program.output().transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
-            // in a pod, the output of a program ends like this unless its exit code is 0
-        }
-    }
-
-    private Verdict check(String pod, String folder) {
-        try (PodProcess check = client.java(pod, List.of("-Xmx128m", DatabaseCheck.PROGRAM, "check", folder))) {
-            skipOutput(check);
-            return Verdict.of(check.exitCode(TO_ANSWER).orElse(-1));
-        } catch (IOException e) {
-            return Verdict.UNKNOWN;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Verdict.UNKNOWN;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.operation.repair;
 
 import io.arkeeper.cli.ensemble.EnsembleState;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
@@ -70,6 +71,7 @@ public final class MemberReplacement {
 
     /** @param wantsNewVolume whether the member's volume is given up even if it could move */
     public Result run(boolean wantsNewVolume, boolean skipPreflight, Duration timeout) throws InterruptedException {
+        OldMembers.refuse(start.members().values());
         Optional<Deletion> planned = plan(start, wantsNewVolume);
         if (planned.isPresent()) {
             requirePermissions(planned.get());

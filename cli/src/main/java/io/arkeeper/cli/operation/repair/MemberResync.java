@@ -1,7 +1,9 @@
 package io.arkeeper.cli.operation.repair;
 
 import io.arkeeper.cli.ensemble.Ensemble;
+import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
@@ -26,6 +28,8 @@ public record MemberResync(Ensemble ensemble, Duration timeout, Listener listene
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.NOT_RUNNING,
                         "%s does not answer; its process must be running for this command".formatted(pod)));
+        EnsembleState state = ensemble.state();
+        OldMembers.refuse(state.members().values());
         new MemberCopies(ensemble).requireKept(List.of(before));
         new MemberRooms(ensemble, listener)
                 .requireForResync(
@@ -35,8 +39,7 @@ public record MemberResync(Ensemble ensemble, Duration timeout, Listener listene
                                 .filter(other -> other.participates() && other.id() != before.id())
                                 .flatMap(other -> other.load().stream())
                                 .findFirst());
-        ensemble.state()
-                .health()
+        state.health()
                 .leader()
                 .filter(leader -> leader.refusesClients() && leader.id() != before.id())
                 .ifPresent(leader -> listener.warning(

@@ -23,17 +23,13 @@ import java.util.function.Supplier;
  */
 public record MemberRooms(Ensemble client, Listener listener) {
 
-    private static final int UNKNOWN_PATH = 404;
-    private static final int HALF_PERCENT = 50;
-
     void requireForRecovery(MemberReport chosen, List<MemberReport> others) {
-        Optional<RepairRoom> room = ask(chosen, RepairRoom.PATH + "?" + RepairRoom.OF_CHOSEN);
+        RepairRoom room = ask(chosen, RepairRoom.PATH + "?" + RepairRoom.OF_CHOSEN);
         List<String> problems = new ArrayList<>();
-        room.flatMap(own -> own.refusal().or(own::recoveryRefusal))
-                .ifPresent(why -> problems.add(problem(chosen, why)));
-        problems.addAll(problems(others, room.map(RepairRoom::snapshotBytes).orElse(0L)));
+        room.refusal().or(room::recoveryRefusal).ifPresent(why -> problems.add(problem(chosen, why)));
+        problems.addAll(problems(others, room.snapshotBytes()));
         MemberCopies.refuse(problems);
-        room.flatMap(RepairRoom::recoveryWarning).ifPresent(why -> listener.warning(chosen.name() + ": " + why));
+        room.recoveryWarning().ifPresent(why -> listener.warning(chosen.name() + ": " + why));
     }
 
     /**
@@ -42,7 +38,7 @@ public record MemberRooms(Ensemble client, Listener listener) {
      * @param ofOthers the tree of another member that serves
      */
     void requireForResync(MemberReport member, Supplier<Optional<TreeSize>> ofOthers) {
-        MemberCopies.refuse(ask(member)
+        MemberCopies.refuse(Optional.of(ask(member))
                 .filter(room -> room.refusalOf(room.treeBytes()).isPresent())
                 .flatMap(room ->
                         room.refusalOf(ofOthers.get().map(TreeSize::storedBytes).orElse(0L)))
@@ -52,14 +48,12 @@ public record MemberRooms(Ensemble client, Listener listener) {
 
     /** @param source has replayed the backup onto its volume, and writes another snapshot once it leads */
     public void requireForRestore(MemberReport source, List<MemberReport> all) {
-        MemberCopies.refuse(
-                problems(all, ask(source).map(RepairRoom::restoredBytes).orElse(0L)));
+        MemberCopies.refuse(problems(all, ask(source).restoredBytes()));
     }
 
     private List<String> problems(List<MemberReport> members, long snapshotBytes) {
         return members.stream()
-                .flatMap(member -> ask(member).flatMap(room -> room.refusalOf(snapshotBytes)).stream()
-                        .map(why -> problem(member, why)))
+                .flatMap(member -> ask(member).refusalOf(snapshotBytes).stream().map(why -> problem(member, why)))
                 .toList();
     }
 
@@ -67,28 +61,17 @@ public record MemberRooms(Ensemble client, Listener listener) {
         return "%s: %s. Nothing was changed".formatted(member.name(), why);
     }
 
-    private Optional<RepairRoom> ask(MemberReport member) {
+    private RepairRoom ask(MemberReport member) {
         return ask(member, RepairRoom.PATH);
     }
 
-    /** Empty for a member of an earlier version. */
-    private Optional<RepairRoom> ask(MemberReport member, String path) {
+    private RepairRoom ask(MemberReport member, String path) {
         HttpGet.Answer answer =
                 client.getControl(member.name(), Ensemble.controlPort(member), path, MemberDisks.TO_READ_A_DISK);
-        if (answer.status() == UNKNOWN_PATH) {
-            member.disk()
-                    .usage()
-                    .filter(usage -> usage.usedPercent() > HALF_PERCENT)
-                    .ifPresent(usage -> listener.warning(
-                            "%s is too old to check its room first, and its volume is %d%% full; if it then lacks room, enlarge the volume"
-                                    .formatted(member.name(), usage.usedPercent())));
-            return Optional.empty();
-        }
         String failure = answer.body().strip();
         try {
             if (answer.isSuccess()) {
-                return Optional.of(
-                        Tree.of("room", JsonText.parse(answer.body())).as(RepairRoom.class));
+                return Tree.of("room", JsonText.parse(answer.body())).as(RepairRoom.class);
             }
         } catch (IOException | UnusableContent e) {
             failure = e.getMessage();

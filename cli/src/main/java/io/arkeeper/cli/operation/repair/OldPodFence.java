@@ -47,11 +47,6 @@ record OldPodFence(Connection connection, String pod) {
         }
         String reason = answer.body().strip();
         throw switch (answer.status()) {
-            case 404 ->
-                ReplacePlan.refusal(
-                        ExitCode.CLUSTER_UNFIT,
-                        "%s runs a version that cannot refuse the old pod; shut the node down, run `%s` (before Kubernetes 1.26, delete the node instead), and run this command again if the new pod does not start"
-                                .formatted(voter, ReplacePlan.OUT_OF_SERVICE.formatted(node)));
             case 409 ->
                 ReplacePlan.refusal(
                         ExitCode.ALREADY_RUNNING,

@@ -2,6 +2,7 @@ package io.arkeeper.cli.operation.repair;
 
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
@@ -66,6 +67,10 @@ public final class Recovery {
      */
     public Reform run(SortedMap<String, DiskReport> found, OperatorChoices choices, Optional<Long> skipped)
             throws InterruptedException {
+        OldMembers.refuse(found.keySet().stream()
+                .filter(pod -> !(found.get(pod) instanceof DiskReport.Silent))
+                .flatMap(pod -> disks.self(pod).stream())
+                .toList());
         List<String> withData = found.keySet().stream()
                 .filter(pod -> found.get(pod).data().isPresent())
                 .toList();
@@ -90,14 +95,10 @@ public final class Recovery {
 
     /** Before the first member moves its data aside, because each member checks only its own volume. */
     private void requireCopiesKept(Reform reform) {
-        MemberCopies copies = new MemberCopies(client);
-        MemberCopies.refuse(Stream.concat(Stream.of(reform.from()), reform.setAside().stream())
-                .flatMap(disk -> copies
-                        .problem(
-                                self(disk.pod()),
-                                disk.equals(reform.from()) ? MemberCopies.BACKUP : MemberCopies.SET_ASIDE)
-                        .stream())
-                .toList());
+        new MemberCopies(client)
+                .requireKept(Stream.concat(Stream.of(reform.from()), reform.setAside().stream())
+                        .map(disk -> self(disk.pod()))
+                        .toList());
     }
 
     private void requireAble(Reform reform) {

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Decides what {@code member replace} does next, from the present state alone, so that it can be run again. */
 final class ReplacePlan {
-    static final String OUT_OF_SERVICE =
+    private static final String OUT_OF_SERVICE =
             "kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
     private static final int HAS_OUT_OF_SERVICE = 26; // the first minor version of Kubernetes with it by default
 

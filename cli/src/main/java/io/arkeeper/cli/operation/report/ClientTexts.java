@@ -63,17 +63,15 @@ final class ClientTexts {
 
     private ClientTexts() {}
 
-    /** @param showsUsers false if a member may take a secret for a user's name */
-    static Object maskTop(String key, Object counts, boolean showsUsers) {
+    static Object maskTop(String key, Object counts) {
         return switch (counts) {
             case Map<?, ?> fields -> {
                 Map<Object, Object> masked = new LinkedHashMap<>();
-                fields.forEach((name, value) -> masked.put(name, maskTop(name.toString(), value, showsUsers)));
+                fields.forEach((name, value) -> masked.put(name, maskTop(name.toString(), value)));
                 yield masked;
             }
-            case List<?> items ->
-                items.stream().map(item -> maskTop(key, item, showsUsers)).toList();
-            case String user when key.equals("user") -> showsUsers ? maskUser(user) : Masker.MASK;
+            case List<?> items -> items.stream().map(item -> maskTop(key, item)).toList();
+            case String user when key.equals("user") -> maskUser(user);
             case String path when key.matches("paths?|.*Paths?") -> maskPath(path);
             case null, default -> counts;
         };

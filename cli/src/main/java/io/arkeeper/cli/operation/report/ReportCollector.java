@@ -13,7 +13,6 @@ import io.arkeeper.cli.operation.top.ApplicationList;
 import io.arkeeper.cli.operation.top.LoadDoctor;
 import io.arkeeper.cli.operation.top.Top;
 import io.arkeeper.core.json.Tree;
-import io.arkeeper.core.report.MemberReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,7 +40,6 @@ final class ReportCollector {
     private final Map<String, Runnable> additions = new LinkedHashMap<>();
     private final Map<String, Object> versions = new LinkedHashMap<>();
     private final List<String> keptLogs = new ArrayList<>();
-    private boolean showsUsers = true; // before 0.3.0, a member takes a digest login without a colon for a name
 
     /** @param secrets the names of those whose entries were masked */
     record Collected(String sentence, List<String> secrets, ReportContents contents) {}
@@ -84,13 +82,13 @@ final class ReportCollector {
         requests.await("logs", logs).ifPresent(all -> all.forEach(this::addLog));
         requests.await("members", members).ifPresent(all -> all.forEach(this::addMember));
         top.forEach((name, asked) ->
-                add(name, asked, counts -> contents.json(name, ClientTexts.maskTop(name, counts, showsUsers))));
+                add(name, asked, counts -> contents.json(name, ClientTexts.maskTop(name, counts))));
 
         requests.await(APPLICATIONS, applications)
                 .filter(list -> !list.applications().isEmpty())
                 .ifPresent(list -> additions.put(
                         APPLICATIONS,
-                        () -> contents.json(APPLICATIONS, ClientTexts.maskTop(APPLICATIONS, list.toMap(), true))));
+                        () -> contents.json(APPLICATIONS, ClientTexts.maskTop(APPLICATIONS, list.toMap()))));
         List<String> searched = maskSecrets(secrets);
         fields.addMaskedTo(masker);
         state.ifPresent(known -> maskQuotations(known.quotations()));
@@ -173,9 +171,7 @@ final class ReportCollector {
     private void addMember(MemberRequests member) {
         String folder = "members/" + member.pod();
         String name = folder + "/state.json";
-        Optional<MemberReport> answer = requests.await(name, member.report());
-        showsUsers &= answer.filter(MemberReport::isBefore030).isEmpty();
-        answer.ifPresent(report -> {
+        requests.await(name, member.report()).ifPresent(report -> {
             versions.put(
                     member.pod(),
                     "Arkeeper %s, ZooKeeper %s"

@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.shell;
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.EnsembleState.MemberPod;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.Streams;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
@@ -32,6 +33,7 @@ public record ZkShell(Ensemble ensemble) {
     public Outcome run(Optional<String> member, List<String> command, boolean prompts, Streams streams)
             throws InterruptedException {
         EnsembleState now = ensemble.state();
+        OldMembers.refuse(now.members().values());
         MemberPod pod = now.ready(member, ensemble.name());
         List<String> arguments = new ArrayList<>(prompts ? List.of(MAIN, "--prompt") : List.of(MAIN));
         arguments.addAll(List.of(
@@ -57,9 +59,7 @@ public record ZkShell(Ensemble ensemble) {
             default ->
                 throw new CommandFailure(
                         ExitCode.MEMBER_FAILED,
-                        ("zkCli in %s exited with code %d; an image older than this command does not contain it:"
-                                        + " upgrade the release first, otherwise check the pod's memory")
-                                .formatted(pod.name(), code));
+                        "zkCli in %s exited with code %d; check the pod's memory".formatted(pod.name(), code));
         };
     }
 }

@@ -61,7 +61,7 @@ public record ApplicationList(
                     .anyMatch(login -> Application.nameOf(login.name()).equals(use.name()));
         }
 
-        /** As in {@code zk-0 did not answer; zk-1 runs version 0.2.0}. */
+        /** As in {@code zk-0 did not answer; zk-1 does not have the entry}. */
         public String differences() {
             return String.join(
                     "; ",

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  */
 record MemberAnswers<T extends Record & JsonObject>(
         SequencedMap<String, T> answers, SequencedMap<String, String> failures) {
-    private static final int NOT_FOUND = 404;
 
     /** @throws CommandFailure if no member answers */
     static <T extends Record & JsonObject> MemberAnswers<T> of(
@@ -61,9 +60,7 @@ record MemberAnswers<T extends Record & JsonObject>(
     }
 
     private void add(String pod, HttpGet.Answer answer, Class<T> type) {
-        if (answer.status() == NOT_FOUND) {
-            failures.put(pod, pod + " runs an earlier release, which does not count requests; upgrade it.");
-        } else if (!answer.isSuccess()) {
+        if (!answer.isSuccess()) {
             failures.put(
                     pod,
                     "%s did not answer (%s), so its clients are missing."

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * What one member says of the applications.
  *
  * @param member empty if it did not answer
- * @param report empty also if it does not serve, or runs a version before 0.3.0
+ * @param report empty also if it does not serve
  */
 public record MemberApplications(String pod, Optional<MemberReport> member, Optional<ApplicationsReport> report) {
 
@@ -32,9 +32,7 @@ public record MemberApplications(String pod, Optional<MemberReport> member, Opti
     public static List<MemberApplications> ofAll(Ensemble ensemble, StatusReport status) {
         Map<String, Integer> ports = new HashMap<>();
         status.members()
-                .forEach(row -> row.report()
-                        .filter(member -> !member.isBefore030())
-                        .ifPresent(member -> ports.put(row.name(), Ensemble.controlPort(member))));
+                .forEach(row -> row.report().ifPresent(member -> ports.put(row.name(), Ensemble.controlPort(member))));
         Map<String, ApplicationsReport> reports = MemberAnswers.ask(
                         ensemble,
                         List.copyOf(ports.keySet()),

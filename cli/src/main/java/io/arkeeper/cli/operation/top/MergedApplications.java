@@ -114,12 +114,7 @@ record MergedApplications(List<MemberApplications> members, Workloads workloads)
     }
 
     private static String silence(MemberApplications member) {
-        Optional<MemberReport> report = member.member();
-        if (report.filter(MemberReport::isBefore030).isPresent()) {
-            return "runs version %s, which knows no applications"
-                    .formatted(report.get().version().orElseThrow());
-        }
-        return report.filter(known -> !known.ready()).isPresent() ? "does not serve" : "did not answer";
+        return member.member().filter(known -> !known.ready()).isPresent() ? "does not serve" : "did not answer";
     }
 
     /** A client that has moved is known to several members. */

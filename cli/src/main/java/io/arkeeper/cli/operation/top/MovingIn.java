@@ -38,8 +38,7 @@ public final class MovingIn {
                 .get(pod);
         if (found == null) {
             return List.of(
-                    "it is not known whether ACLs name an earlier login, because %s did not answer or runs version 0.3.0"
-                            .formatted(pod));
+                    "it is not known whether ACLs name an earlier login, because %s did not answer".formatted(pod));
         }
         return found.applications().stream()
                 .filter(each -> wanted.test(each.name()))

@@ -63,9 +63,8 @@ public final class Top {
     /** All members hold the same znodes, so one is asked: the leader if possible, because it enforces the quotas. */
     private List<QuotaUse> applications(EnsembleState state, Set<String> answering) {
         List<String> one = state.members().entrySet().stream()
-                .filter(member -> answering.contains(member.getKey())
-                        && member.getValue().ready()
-                        && !member.getValue().isBefore030())
+                .filter(member ->
+                        answering.contains(member.getKey()) && member.getValue().ready())
                 .sorted(Comparator.comparing(member -> member.getValue().role() != ServerRole.LEADER))
                 .map(Map.Entry::getKey)
                 .limit(1)

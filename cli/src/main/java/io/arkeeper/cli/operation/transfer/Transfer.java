@@ -1,6 +1,8 @@
 package io.arkeeper.cli.operation.transfer;
 
 import io.arkeeper.cli.ensemble.Ensemble;
+import io.arkeeper.cli.ensemble.EnsembleState;
+import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
@@ -8,7 +10,6 @@ import io.arkeeper.cli.operation.backup.BackupSource;
 import io.arkeeper.cli.operation.backup.BackupTasks;
 import io.arkeeper.cli.operation.backup.ZnodePath;
 import io.arkeeper.core.json.FieldWriter;
-import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.core.transfer.Exported;
 import io.arkeeper.core.transfer.ImportPlan;
 import java.io.IOException;
@@ -35,12 +36,8 @@ public record Transfer(Ensemble ensemble, Listener listener, Optional<String> me
         this(ensemble, listener, Optional.empty());
     }
 
-    /**
-     * Writes a new file that only its owner can read. The file appears when it is complete.
-     *
-     * @param allowChanges whether members of version 0.3.0 export a subtree that keeps changing; later ones always do
-     */
-    public Exported export(String path, boolean allowChanges, Path file) {
+    /** Writes a new file that only its owner can read. The file appears when it is complete. */
+    public Exported export(String path, Path file) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandFailure(
                     ExitCode.BAD_INPUT,
@@ -50,7 +47,7 @@ public record Transfer(Ensemble ensemble, Listener listener, Optional<String> me
             Path partial = Files.createTempFile(file.toAbsolutePath().getParent(), ".export", ".partial");
             partial.toFile().deleteOnExit(); // also after Ctrl-C
             try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                Exported exported = export(path, allowChanges, Channels.newOutputStream(channel));
+                Exported exported = export(path, Channels.newOutputStream(channel));
                 channel.force(true);
                 Files.move(partial, file);
                 return exported;
@@ -64,12 +61,12 @@ public record Transfer(Ensemble ensemble, Listener listener, Optional<String> me
     }
 
     /** The stream stays open. After a failure it may have got a part of the file, which no import accepts. */
-    public Exported export(String path, boolean allowChanges, OutputStream out) throws IOException {
-        FieldWriter request = request(Optional.of(ZnodePath.of("PATH", path))).put("allowChanges", allowChanges);
+    public Exported export(String path, OutputStream out) throws IOException {
+        FieldWriter request = request(Optional.of(ZnodePath.of("PATH", path)));
         ReceivedFile file = new ReceivedFile(out);
         BackupTasks tasks = tasks();
         Exported exported = tasks.runWith(
-                        file, "export", request.putAll(tasks.limits(false)).toMap())
+                        file, "export", request.putAll(tasks.limits()).toMap())
                 .as(Exported.class);
         file.requireAll(exported);
         return exported;
@@ -99,7 +96,7 @@ public record Transfer(Ensemble ensemble, Listener listener, Optional<String> me
                 request(target.map(typed -> ZnodePath.of("--to", typed))).putAll(more);
         SentFile sent = SentFile.of(file);
         BackupTasks tasks = tasks();
-        request.putAll(tasks.limits(!more.toMap().containsKey("fingerprint")));
+        request.putAll(tasks.limits());
         return tasks.runWith(sent, "import", request.toMap()).as(ImportPlan.class);
     }
 
@@ -109,18 +106,12 @@ public record Transfer(Ensemble ensemble, Listener listener, Optional<String> me
 
     private BackupTasks tasks() {
         BackupSource none = new BackupSource(Optional.empty(), Optional.empty(), List.of());
-        BackupTasks tasks = member.map(
-                        _ -> ensemble.state().ready(member, ensemble.name()).name())
+        EnsembleState now = ensemble.state();
+        OldMembers.refuse(now.members().values());
+        BackupTasks tasks = member.map(_ -> now.ready(member, ensemble.name()).name())
                 .map(pod -> BackupTasks.in(ensemble, pod, none, listener))
                 .orElseGet(() -> BackupTasks.in(ensemble, none, listener));
-        MemberReport reader = tasks.reader().orElseThrow();
-        if (reader.isBefore030()) {
-            throw new CommandFailure(
-                    ExitCode.BAD_INPUT,
-                    "%s runs version %s, and export and import need 0.3.0 or newer; upgrade the release"
-                            .formatted(reader.name(), reader.version().orElseThrow()));
-        }
-        if (!reader.participates()) {
+        if (!tasks.reader().orElseThrow().participates()) {
             throw new CommandFailure(ExitCode.NO_QUORUM, "no voter serves; `status` says why");
         }
         return tasks;

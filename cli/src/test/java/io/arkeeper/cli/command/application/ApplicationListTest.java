@@ -100,7 +100,7 @@ final class ApplicationListTest {
         IntStream.range(0, 3).forEach(member -> say(member, "", "", "", true));
 
         assertThat(list(0)).isEqualToIgnoringNewLines("No member has an application.");
-        cluster.reporting(pod(0), Map.of("version", "0.2.0"));
+        cluster.saying(pod(0), "/applications", new HttpGet.Answer(0, "closed"));
         assertThat(doctor() + run("status", "-k").out()).doesNotContainIgnoringCase("application");
     }
 
@@ -118,10 +118,6 @@ final class ApplicationListTest {
 
         cluster.saying(pod(0), "/applications", new HttpGet.Answer(0, "closed"));
         assertUnconfirmed(ExitCode.TOO_LATE, pod(0) + " did not answer");
-
-        allSay(SOLR);
-        cluster.reporting(pod(2), Map.of("version", "0.2.0"));
-        assertUnconfirmed(ExitCode.TOO_LATE, pod(2) + " runs version 0.2.0");
     }
 
     @Test

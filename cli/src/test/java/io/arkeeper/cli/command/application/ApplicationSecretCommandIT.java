@@ -317,8 +317,7 @@ final class ApplicationSecretCommandIT {
         store(OWN, Map.of("solr", PASSWORD));
         reportOnly = true;
         deliver();
-        cluster.reporting(PODS.get(1), Map.of("version", "0.2.0"))
-                .silent(PODS.get(0))
+        cluster.silent(PODS.get(0))
                 .saying(PODS.get(0), ApplicationsReport.PATH, new HttpGet.Answer(0, "no answer"))
                 .failingExactly(
                         "/api/v1/namespaces/prod/pods/" + PODS.get(2),
@@ -330,9 +329,20 @@ final class ApplicationSecretCommandIT {
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
                 .contains("myzk-zookeeper-0 does not answer")
-                .contains("myzk-zookeeper-1 runs a version before 0.3.0")
                 .contains("myzk-zookeeper-2 does not have the current entry of solr")
                 .doesNotContain("confine it");
+    }
+
+    @Test
+    void noPasswordIsCreated_whileAMemberIsOld() {
+        install(SOLR);
+        cluster.reporting(PODS.get(1), Map.of("version", "0.5.0"));
+
+        Run run = run("solr");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.err()).contains("older than 0.6.0: myzk-zookeeper-1 (0.5.0)");
+        assertThat(entries(OWN)).isEmpty();
     }
 
     @Test

@@ -217,12 +217,6 @@ final class HistoryTextTest {
     }
 
     @Test
-    void membersThatDoNotJoinDeletionsAreSaid() {
-        assertThat(text(history(List.of(), entry(Operation.DELETE, "/a"))))
-                .containsSubsequence("may bring back only a part", "undo /a");
-    }
-
-    @Test
     void aBackupThatIsBehindIsSaidBeforeTheContent() {
         assertThat(HistoryText.of(behind())).startsWith("The backup is behind. Changes between");
         assertThat(HistoryText.of(new PastDifference(content(), behind(), List.of(), 0)))

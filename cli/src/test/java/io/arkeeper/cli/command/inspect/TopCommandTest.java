@@ -123,7 +123,7 @@ final class TopCommandTest {
     @ParameterizedTest
     @CsvSource({
         "0, no answer, did not answer (no answer)",
-        "404, nothing, runs an earlier release",
+        "404, nothing, did not answer (nothing)",
         "200, '{\"from\":', sent an answer that cannot be read",
         "200, '{\"from\":1}', sent an answer that cannot be read"
     })

@@ -79,16 +79,6 @@ final class RestartRuleIT {
     }
 
     @Test
-    void aPartitionIsRefusedWhereTheLeaderMustRestartLast() throws IOException {
-        cluster.members().say(MemberReport.PATH, """
-                {"version": "0.3.0", "backup": {"target": "file:///backup"}}""");
-        String partition = ",merge.statefulSet.spec.updateStrategy.rollingUpdate.partition=1";
-
-        assertThat(run(cluster, UPGRADE + partition, ExitCode.NO_SPARE)).contains("remove the partition");
-        assertThat(cluster.removed()).isEmpty();
-    }
-
-    @Test
     void aPartitionThatWasSetWithKubectlStays() throws IOException {
         cluster.put(SET, "spec: {updateStrategy: {rollingUpdate: {partition: 2}}}");
 

@@ -131,7 +131,7 @@ final class ScaleCommandIT {
     void aShortElectionIsWaitedFor() {
         String leader = "myzk-zookeeper-2";
         FakeCluster cluster = installed(3).looking(leader);
-        cluster.meanwhile("/pods?labelSelector", 2, () -> cluster.reporting(leader, Map.of("version", "0.5.0")));
+        cluster.meanwhile("/pods?labelSelector", 2, () -> cluster.reporting(leader, Map.of("version", "0.6.0")));
 
         Run run = scale(cluster, "5", "--dry-run");
 
@@ -143,7 +143,7 @@ final class ScaleCommandIT {
     void theLastMemberOfAnElectionIsWaitedFor() {
         String follower = "myzk-zookeeper-0";
         FakeCluster cluster = installed(3).looking(follower);
-        cluster.meanwhile("/pods?labelSelector", 2, () -> cluster.reporting(follower, Map.of("version", "0.5.0")));
+        cluster.meanwhile("/pods?labelSelector", 2, () -> cluster.reporting(follower, Map.of("version", "0.6.0")));
 
         Run run = scale(cluster, "1", "--dry-run");
 
@@ -162,7 +162,7 @@ final class ScaleCommandIT {
         cluster.meanwhile(
                 "/pods?labelSelector",
                 elects ? 2 : 1,
-                () -> cluster.reporting(leader, Map.of("version", "0.5.0"))
+                () -> cluster.reporting(leader, Map.of("version", "0.6.0"))
                         .keeping(pendingToFive(LONG_AGO).in("deployed")));
 
         Run run = scale(cluster, "7", "--dry-run");

@@ -145,16 +145,13 @@ final class UpgradeCommandIT {
     }
 
     @Test
-    void theZnodesOfAnEarlierRelease_areEstimatedFromItsMetrics() {
-        List<String> pods = List.of("myzk-zookeeper-0", "myzk-zookeeper-1", "myzk-zookeeper-2");
-        pods.forEach(pod -> cluster.reporting(pod, Map.of("version", "0.2.0", "znodes", 5_000_000)));
-        assertThat(run("upgrade --dry-run").out()).contains("sent no metrics");
+    void anOldMemberIsRefused_whateverItsImageIsCalled() {
+        cluster.reporting("myzk-zookeeper-1", Map.of("version", "0.5.0"));
 
-        pods.forEach(pod -> cluster.saying(
-                pod,
-                "/metrics",
-                new HttpGet.Answer(200, "# TYPE approximate_data_size gauge\napproximate_data_size 5.0E8\n")));
-        assertThat(run("upgrade --dry-run").out()).contains("heap: the znodes take about 1.3 GiB", "will refuse");
+        Run run = run("upgrade --dry-run --set heap=1G");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.err()).contains("older than 0.6.0: myzk-zookeeper-1 (0.5.0)");
     }
 
     @Test

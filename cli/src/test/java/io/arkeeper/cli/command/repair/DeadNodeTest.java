@@ -293,7 +293,7 @@ final class DeadNodeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"409, 6, reports: why", "404, 16, cannot refuse the old pod", "0, 14, did not take the order"})
+    @CsvSource({"409, 6, reports: why", "0, 14, did not take the order"})
     void aVoterThatDoesNotFenceTheOldPodStopsIt(int status, int exitCode, String sentence) {
         cluster.answeringOrders("myzk-zookeeper-2", new HttpGet.Answer(status, "why"));
         assertRefused(exitCode, sentence);

@@ -4,7 +4,6 @@ import static io.arkeeper.cli.testing.Snapshots.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.kube.objects.PodView;
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.kube.objects.StatefulSetView;
 import io.arkeeper.cli.kube.release.RenderedManifest;
 import io.arkeeper.cli.kube.state.RollPlan.Done;
@@ -14,9 +13,7 @@ import io.arkeeper.cli.kube.state.RollPlan.Wait;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import io.arkeeper.core.Cause;
-import io.arkeeper.core.report.MemberReport;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -64,7 +61,7 @@ final class RolloutPlanTest {
         assertThat(List.of(
                         restarts(Snapshots.of(3), "{}"),
                         restarts(Snapshots.of(3).withoutPod(2), "{}")))
-                .containsOnly(new VoterRestarts(DOWNWARDS, Optional.empty(), false));
+                .containsOnly(new VoterRestarts(DOWNWARDS, false, false));
     }
 
     @Test
@@ -72,7 +69,7 @@ final class RolloutPlanTest {
         Snapshots before = firstPending(Snapshots.of(3));
         VoterRestarts restarts = restarts(before, "{}");
 
-        assertThat(restarts).isEqualTo(new VoterRestarts(DOWNWARDS.reversed(), Optional.of(RolloutHold.QUORUM), false));
+        assertThat(restarts).isEqualTo(new VoterRestarts(DOWNWARDS.reversed(), true, false));
         assertThat(RestartCheck.obstacle(before.take(), restarts)).isEmpty();
         assertThat(next(firstPending(outdated(3, 0, 1, 2)), false))
                 .isEqualTo(new Restart(pod(0), "which does not serve"));
@@ -91,8 +88,7 @@ final class RolloutPlanTest {
         Snapshots before = Snapshots.of(3).refusingClients(pod(ordinal));
         VoterRestarts restarts = restarts(before, "{}");
 
-        assertThat(restarts)
-                .isEqualTo(new VoterRestarts(List.of(pod(1), pod(0), pod(2)), Optional.of(RolloutHold.QUORUM), false));
+        assertThat(restarts).isEqualTo(new VoterRestarts(List.of(pod(1), pod(0), pod(2)), true, false));
         assertThat(RestartCheck.obstacle(before.take(), restarts)).isEmpty();
         assertThat(next(outdated(3, 0, 1, 2).refusingClients(pod(ordinal)), false))
                 .isEqualTo(new Restart(pod(1), "a follower"));
@@ -132,8 +128,7 @@ final class RolloutPlanTest {
     void theUsersStrategyStays_andAPartitionThatWouldCostTheQuorumIsRefused() {
         Snapshots ensemble = firstPending(Snapshots.of(3));
 
-        assertThat(restarts(ensemble, "{type: OnDelete}"))
-                .isEqualTo(new VoterRestarts(List.of(), Optional.empty(), true));
+        assertThat(restarts(ensemble, "{type: OnDelete}")).isEqualTo(new VoterRestarts(List.of(), false, true));
         assertThat(RestartCheck.obstacle(ensemble.take(), restarts(ensemble, "{rollingUpdate: {partition: 1}}")))
                 .isPresent();
     }
@@ -143,9 +138,9 @@ final class RolloutPlanTest {
         Snapshots ensemble = firstPending(Snapshots.of(3)).partition(2);
 
         assertThat(restarts(ensemble, "{rollingUpdate: {}}", "{rollingUpdate: {}}"))
-                .isEqualTo(new VoterRestarts(List.of(pod(2)), Optional.empty(), true));
+                .isEqualTo(new VoterRestarts(List.of(pod(2)), false, true));
         assertThat(restarts(ensemble, "{rollingUpdate: {partition: 2}}", "{rollingUpdate: {}}"))
-                .isEqualTo(new VoterRestarts(DOWNWARDS.reversed(), Optional.of(RolloutHold.QUORUM), false));
+                .isEqualTo(new VoterRestarts(DOWNWARDS.reversed(), true, false));
     }
 
     @Test
@@ -205,20 +200,6 @@ final class RolloutPlanTest {
     void readyPodsThatDoNotAnswerMayBeAQuorum() {
         assertThat(next(outdated(3, 0, 1, 2).silent(0).silent(1).silent(2), true))
                 .isInstanceOf(Wait.class);
-    }
-
-    @Test
-    void theLeaderIsLastFrom030_onlyWithABackup() {
-        MemberReport old = Views.with(Views.leads(3, 3), "version", "0.3.0");
-        MemberReport archiving = Views.with(old, "backup", Map.of("target", "file:///backup"));
-
-        assertThat(restarts(Snapshots.of(3).member(2, archiving), "{}"))
-                .isEqualTo(new VoterRestarts(
-                        List.of(pod(1), pod(0), pod(2)), Optional.of(RolloutHold.LEADER_LAST), false));
-        assertThat(List.of(old, Views.with(archiving, "version", "0.4.0")))
-                .allSatisfy(leader -> assertThat(restarts(Snapshots.of(3).member(2, leader), "{}")
-                                .hold())
-                        .isEmpty());
     }
 
     @Test

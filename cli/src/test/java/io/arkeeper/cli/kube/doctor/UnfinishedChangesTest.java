@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.ensemble.doctor.Finding;
 import io.arkeeper.cli.kube.change.ScaleCheck;
-import io.arkeeper.cli.kube.objects.RolloutHold;
 import io.arkeeper.cli.testing.Snapshots;
 import io.arkeeper.cli.testing.Views;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,7 @@ final class UnfinishedChangesTest {
 
     @Test
     void whatAKilledUpgradeHasLeftIsNamed() {
-        Snapshots held = Snapshots.of(3).held(RolloutHold.LEADER_LAST);
+        Snapshots held = Snapshots.of(3).held();
 
         assertThat(Doctor.examine(held.take()))
                 .map(Finding::sentence)

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.jr.ob.JSON;
 
-/** The lines between the command and the backup program of this version and of version 0.1.0. */
+/** The lines between the command and the backup program. */
 final class BackupTasksTest {
     private static final String RANGES = """
 "ranges":[{"timeline":2,"ensemble":"a","from":"2026-03-01T10:00:00Z","fromZxid":"0x0",\
@@ -98,11 +98,16 @@ final class BackupTasksTest {
     }
 
     @Test
-    void onlyAProgramThatKnowsItIsAskedToAcceptADigestMismatch() throws Exception {
-        assertThatThrownBy(() -> rehearseDespiteMismatch("0.4.0")).hasMessageContaining("upgrade the release");
+    void aRestoreIsRefusedBeforeItsProgramStarts_ifAMemberIsOld() {
+        assertThatThrownBy(() -> rehearseDespiteMismatch("0.5.0"))
+                .hasMessageContaining("older than 0.6.0: zk-0 (0.5.0)");
         assertThat(sent.size()).isZero();
+    }
 
-        rehearseDespiteMismatch("0.5.0");
+    @Test
+    void theProgramIsAskedToAcceptADigestMismatch() throws Exception {
+        rehearseDespiteMismatch("0.6.0");
+
         assertThat(sent.toString(UTF_8)).contains("\"acceptDigestMismatch\":true");
     }
 
@@ -123,7 +128,7 @@ final class BackupTasksTest {
     }
 
     @Test
-    void anOldProgramsLinesComeBeforeItsQuestion_andItIsToldOfARefusal() {
+    void aProgramsLinesComeBeforeItsQuestion_andItIsToldOfARefusal() {
         HeardSentences heard = new HeardSentences("n");
         BackupTasks tasks = tasks(heard, "SAY   create /a", "CONFIRM /a gets its state.", "RESULT {}");
 
@@ -161,7 +166,7 @@ final class BackupTasksTest {
     void aSignalTellsTheProgramToStop_andTheUserWhatThatLeaves() {
         HeardSentences heard = new HeardSentences();
 
-        new WritingProgram(new Script(sent, InputStream.nullInputStream(), false), true, heard).stop();
+        new WritingProgram(new Script(sent, InputStream.nullInputStream(), false), heard).stop();
 
         assertThat(sent.toString(UTF_8)).isEqualTo("NONE \n");
         assertThat(heard.all()).singleElement().asString().contains("interrupted", "Only a part of the changes");

@@ -36,24 +36,31 @@ final class ZnodesTest {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<Map.Entry<String, String>> sent = new CopyOnWriteArrayList<>();
 
+    private String version = "0.6.0";
+
     private static Answer json(String text) {
         return new Answer(200, text.replace('\'', '"'));
     }
 
-    /** @param members answer by pod and request; zk-1 leads */
-    private Znodes znodes(Duration longestSearch, BiFunction<String, String, Answer> members) {
+    private Map<String, MemberReport> reports() {
         Map<String, MemberReport> reports = new TreeMap<>();
         for (int id = 1; id <= 2; id++) {
             reports.put(
                     "zk-" + (id - 1),
                     MemberReports.read("""
-                    {"name":"zk-%d","id":%d,"ready":true,"role":"%s","leader":2,"epoch":1}
-                    """.formatted(id - 1, id, id == 2 ? "leader" : "follower"))
+                    {"name":"zk-%d","id":%d,"version":"%s","ready":true,"role":"%s","leader":2,"epoch":1}
+                    """.formatted(id - 1, id, version, id == 2 ? "leader" : "follower"))
                             .orElseThrow());
         }
+        return reports;
+    }
+
+    /** @param members answer by pod and request; zk-1 leads */
+    private Znodes znodes(Duration longestSearch, BiFunction<String, String, Answer> members) {
         NoEnsemble ensemble = new NoEnsemble() {
             @Override
             public EnsembleState state() {
+                Map<String, MemberReport> reports = reports();
                 return new EnsembleState(List.of(), reports, EnsembleHealth.of(reports.values(), 2), 2, 2181);
             }
 
@@ -151,14 +158,17 @@ final class ZnodesTest {
     }
 
     @Test
-    void membersOfTheEarlierReleaseNeedAnUpgrade() {
-        Znodes znodes = znodes((_, _) -> new Answer(404, "nothing at this path"));
+    void aChangeIsRefusedUntilOldMembersAreUpgraded() {
+        version = "0.5.0";
+        Znodes znodes = znodes((_, _) -> json("{'version':0}"));
 
-        assertThatThrownBy(() -> znodes.znode("/a"))
+        assertThatThrownBy(() -> znodes.create("/a", new byte[1]))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageEndingWith("upgrade myzk first");
-        assertThatThrownBy(() -> znodes.subtrees(Instant.EPOCH, Instant.EPOCH))
-                .hasMessageEndingWith("upgrade myzk first");
+                .hasMessageContaining("older than 0.6.0: zk-0 (0.5.0), zk-1 (0.5.0)");
+        assertThat(asked).isEmpty();
+
+        version = "0.6.0";
+        assertThat(znodes.create("/a", new byte[1])).isEqualTo(new WriteResult.Written("/a", 0));
     }
 
     @Test

@@ -95,8 +95,8 @@ final class TwoChangesIT {
     @Test
     void aPinnedChart_rendersOnlyAsItsRevision_andLeavesNothingBehind() {
         Path directory;
-        try (PinnedChart same = PinnedChart.of(CHART, 1, Optional.empty());
-                PinnedChart later = PinnedChart.of(CHART, 2, Optional.empty())) {
+        try (PinnedChart same = PinnedChart.of(CHART, 1, false);
+                PinnedChart later = PinnedChart.of(CHART, 2, false)) {
             directory = same.directory();
             assertThat(render(same.directory(), Map.of())).isEqualTo(first.manifest());
             assertThatThrownBy(() -> render(later.directory(), Map.of()))

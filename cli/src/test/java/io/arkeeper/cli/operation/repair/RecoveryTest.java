@@ -80,7 +80,7 @@ final class RecoveryTest {
         @Override
         public HttpGet.Answer getControl(String pod, int controlPort, String path, Duration timeout) {
             return path.startsWith("/room")
-                    ? rooms.getOrDefault(pod, new HttpGet.Answer(404, "nothing at this path")) // as version 0.5.0
+                    ? rooms.getOrDefault(pod, new HttpGet.Answer(200, "{}"))
                     : new HttpGet.Answer(200, disks.get(pod));
         }
 

@@ -108,7 +108,7 @@ final class RepairJsonTest {
         MemberCopies copies = new MemberCopies(member);
         return new Copies(
                 copies.list().copies(),
-                copies.problem(new MemberDisks(member).self("zk-0").orElseThrow(), "backup"));
+                copies.problem(new MemberDisks(member).self("zk-0").orElseThrow()));
     }
 
     private static Map<String, Object> answer(Copies copies) {

@@ -23,7 +23,7 @@ async function* lines(response) {
     }
 }
 
-/** The result of a request. With a `body` it is a change. `hear` gets the lines of progress and the warnings. A failure has the English `sentence`. */
+/** The result of a request. With a `body` it is a change. `hear` gets the lines of progress and the warnings. */
 export async function ask(route, parameters, { body, signal, hear } = {}) {
     let failure = new Error(t('The console does not answer. Is `arkeeper console` still running?'));
     try {
@@ -35,7 +35,7 @@ export async function ask(route, parameters, { body, signal, hear } = {}) {
         });
         for await (const line of lines(response)) {
             if ('result' in line) return line.result;
-            if ('error' in line) failure = Object.assign(new Error(told(line.error, `exit:${line.exitCode}`)), { sentence: line.error });
+            if ('error' in line) failure = new Error(told(line.error, `exit:${line.exitCode}`));
             else hear?.(line);
         }
     } catch (broken) {

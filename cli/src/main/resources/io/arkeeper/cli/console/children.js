@@ -94,7 +94,6 @@ export function Children({ path, total, version }) {
                     }
                 </span>
             </div>
-            ${page && sort.order && !page.order && html`<${Notice} level="warning" text=${t('These members sort only by name; upgrade the release.')} />`}
             <${Answer} of=${needsQueue ? {} : answer}>${(/** @type {Page} */ result) => html`
                 <${Rows} path=${path} page=${result} isQueue=${isQueue} sort=${sort.order ? sort : { order: 'name' }} onSort=${onSort} />`}<//>
         </div>`;

@@ -152,7 +152,6 @@ export function History({ parameters: { path, below = 'true', zxid, of, from, to
             <//>`}
         ${isAsked && html`<${Answer} of=${answer}>${(history) => html`
             ${history.gaps.map((gap) => html`<${Notice} level="warning" text=${`${gap.message}.`} />`)}
-            ${!history.incidents && html`<${Notice} level="warning" text=${t('These members join only the deletions of one session, so a command may bring back only a part: check its list, or upgrade the release.')} />`}
             ${history.changes.length === 0 && html`<${Empty}>${t('The backup has no change of it in this period.')}<//>`}
             <ol id="changes" class="changes">${entriesOf(history).map((entry, index) => {
                 const isOpen = zxid ? entry.zxid === zxid && entry.path === (of ?? path) : index === 0;

@@ -30,8 +30,6 @@ import { go } from './route.js';
 const Notices = ({ level, texts }) =>
     texts.map((text) => html`<${Notice} level=${level} text=${spelled(told(text, `level:${level}`))} />`);
 
-// How members of 0.3.0 refuse a subtree that keeps changing. The rest of the sentence names an option of the command.
-const KEEPS_CHANGING = /^(.*) changed during each of (\d+) readings, at last (.*); nothing was exported\. /s;
 const NAME_BYTES = 200; // file systems allow 255
 
 /** @param {string} text */
@@ -47,25 +45,12 @@ function fileName(text) {
 export function Export({ znode: { path }, ...dialog }) {
     const { name } = useContext(Console);
     const [done, setDone] = useState(/** @type {Exported | undefined} */ (undefined));
-    const [keepsChanging, setKeepsChanging] = useState(false);
     const file = fileName(name + path);
-    const explain = (/** @type {Error & {sentence?: string}} */ failure) => {
-        const [, root, readings, last] = KEEPS_CHANGING.exec(failure.sentence ?? '') ?? [];
-        if (!root) throw failure;
-        setKeepsChanging(true);
-        const text = t(
-            '{0} changed during each of {1} readings, at last {2}; nothing was exported. Stop the clients that write there, or tick the box above.',
-            visible(root),
-            readings,
-            visible(last),
-        );
-        throw new Error(text);
-    };
-    const send = async (/** @type {{allowChanges?: string}} */ { allowChanges }) => {
+    const send = async () => {
         /** @type {BlobPart[]} */
         const parts = [];
         const hear = (/** @type {{part?: string}} */ { part }) => part && parts.push(fromBase64(part));
-        setDone(await ask('export', { path, allowChanges }, { hear }).catch(explain)); // a failure saves no part of the file
+        setDone(await ask('export', { path }, { hear })); // a failure saves no part of the file
         const href = URL.createObjectURL(new Blob(parts, { type: 'application/gzip' }));
         Object.assign(document.createElement('a'), { href, download: file }).click();
         setTimeout(() => URL.revokeObjectURL(href), 60_000);
@@ -79,8 +64,7 @@ export function Export({ znode: { path }, ...dialog }) {
                 <p id="exported">${t('{0} has {1} znodes in {2}. Ephemeral nodes that were left out: {3}.', file, count(done.znodes), size(done.bytes), count(done.ephemerals))}</p>
                 <${Notices} level="warning" texts=${done.warnings} />`
                     : html`
-                <p>${t('The file has this znode and all below it, with data, ACLs and kinds, but no ephemeral nodes. It is not encrypted, so keep it like a password.')}</p>
-                ${keepsChanging && html`<label class="tick"><input type="checkbox" name="allowChanges" value="true" /> ${t('Export it even if clients keep changing it')}</label>`}`
+                <p>${t('The file has this znode and all below it, with data, ACLs and kinds, but no ephemeral nodes. It is not encrypted, so keep it like a password.')}</p>`
             }
         <//>`;
 }

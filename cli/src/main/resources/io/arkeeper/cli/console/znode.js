@@ -31,10 +31,10 @@ const KINDS = new Map([
  * @property {string} mzxid
  * @property {string} [ephemeralOwner]
  * @property {Grant[]} acl
- * @property {number} [aclVersion] missing from members that cannot change an ACL
- * @property {string} [kind] missing, like the next two, from members before 0.4.0
+ * @property {number} aclVersion
+ * @property {string} kind
  * @property {number} [ttlMillis]
- * @property {boolean} [nullData]
+ * @property {boolean} nullData
  */
 
 /** @param {{of: string}} properties */
@@ -72,7 +72,7 @@ function WholeName({ name }) {
 /** @param {{znode: Details, version: number, onEdit?: () => void, onEditAcl?: () => void}} properties */
 export function Znode({ znode, version, onEdit, onEditAcl }) {
     const facts = [
-        [t('Kind'), znode.ttlMillis == null ? KINDS.get(znode.kind ?? '') : t('TTL of {0} ms', count(znode.ttlMillis))],
+        [t('Kind'), znode.ttlMillis == null ? KINDS.get(znode.kind) : t('TTL of {0} ms', count(znode.ttlMillis))],
         [t('Size'), size(znode.bytes)],
         [t('Version'), count(znode.version)],
         [t('Created'), znode.czxid === '0x0' ? null : moment(znode.created)],
@@ -85,7 +85,7 @@ export function Znode({ znode, version, onEdit, onEditAcl }) {
         [t('Identity'), (grant) => html`<bdi>${visible(grant.id)}</bdi>`],
         [t('Permissions'), (grant) => grant.permissions, 'id'],
     ];
-    const none = znode.nullData ? 'null' : znode.kind ? t('empty') : t('none');
+    const none = znode.nullData ? 'null' : t('empty');
     const edit =
         onEdit &&
         (asText(fromBase64(znode.data)) == null
@@ -99,7 +99,6 @@ export function Znode({ znode, version, onEdit, onEditAcl }) {
         ${znode.children > 0 && html`<${Children} path=${znode.path} total=${znode.children} version=${version} />`}
         <div class="row"><h3>ACL</h3>${
             onEditAcl &&
-            znode.aclVersion != null &&
             html`
             <span class="actions"><button id="edit-acl" onClick=${onEditAcl}>${t('Edit the ACL')}</button></span>`
         }</div>

@@ -566,21 +566,12 @@ final class DataPagesIT {
     }
 
     @Test
-    void anExportHasTheNameOfItsPath_andOffersItsCheckboxWhenOldMembersRefuse() throws Throwable {
+    void anExportHasTheNameOfItsPath() throws Throwable {
         create("/配置", "");
         browser.downloadTo(state);
         inChinese(() -> {
             open("/配置");
-            browser.evaluate(
-                    """
-                    void ((real, error) => (window.fetch = (address, options) => /export(?!.*allowChanges)/.test(address)
-                        ? new Response(JSON.stringify({ error, exitCode: 18 }) + '\\n') : real(address, options)))(fetch, arguments[0])""",
-                    "/配置 changed during each of 5 readings, at last /配置/a; nothing was exported. Stop the clients that write there, or add --allow-changes to take each znode as it is when it is read");
             browser.click("#export");
-            browser.click("#confirm");
-            browser.awaitText("dialog .notice", "/配置 在 5 次读取中", "/配置/a", "复选框");
-            browser.screenshot("export-zh");
-            browser.click("dialog [name=allowChanges]");
             browser.click("#confirm");
 
             browser.awaitText("#exported", "myzk-配置.jsonl.gz");

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  */
 public record ControlToken(String text) {
 
-    /** Names the file. Members before 0.4.0 refuse the variable, so they never run unprotected with it. */
+    /** Names the file. */
     public static final String VARIABLE = "ARKEEPER_CONTROL_TOKEN_FILE";
 
     /** The chart's path. A response never chooses the file, or any listener could have a command send any file. */
@@ -18,14 +18,13 @@ public record ControlToken(String text) {
 
     public static final String HEADER = "Authorization";
 
-    /** Not 401, because the HTTP client of 0.3.0 loses the message of that. */
     public static final int REFUSED = 403;
 
     /** Commands of other versions recognise these words, so they never change. */
     private static final String REFUSAL_START = "auth.controlToken is set";
 
     public static final String REFUSAL = REFUSAL_START
-            + ", and the token is missing or wrong; use arkeeper 0.4.0 or newer, or send the header"
+            + ", and the token is missing or wrong; use arkeeper, or send the header"
             + " 'Authorization: Bearer TOKEN' with the content of " + FILE_IN_POD + " in the member's container";
 
     private static final int BYTES = 32;

@@ -36,7 +36,7 @@ public final class SecondJvm {
         OPTIONS.forEach(variable -> command.addAll(List.of("-u", variable)));
         // Java decodes arguments by the locale, and extraEnv may set one that the image does not have
         command.add("LC_ALL=C.UTF-8");
-        // The first folder has the launcher, which calls fit-heap.sh; images of 0.1.0 lack it
+        // The first folder has the launcher, which calls fit-heap.sh
         command.addAll(
                 List.of("PATH=/opt/arkeeper/bin:/opt/java/bin:/usr/bin:/bin", "java", "@/opt/arkeeper/client.args"));
         command.addAll(arguments);

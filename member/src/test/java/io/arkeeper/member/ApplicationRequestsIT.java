@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.arkeeper.core.application.Application;
 import io.arkeeper.core.application.Applications;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.ApplicationsReport.Refusal;
@@ -94,13 +95,14 @@ final class ApplicationRequestsIT extends MemberWithApplications {
     }
 
     @Test
-    void eachRootIsStoredAsAnEntry_becauseVersion030ReadsOnlyOnePathOfEach() throws Exception {
+    void eachRootIsStored() throws Exception {
         start(false, KAFKA, DUBBO);
 
         try (ZooKeeper superuser = superuser()) {
             assertThat(Tree.strict(JSON.std.mapFrom(superuser.getData(Applications.ZNODE, false, null)))
-                            .trees("applications"))
-                    .map(entry -> entry.requiredText("path"))
+                            .as(Applications.class)
+                            .applications())
+                    .flatMap(Application::roots)
                     .containsExactlyInAnyOrder("/kafka", "/dubbo", "/rpc/services");
         }
     }

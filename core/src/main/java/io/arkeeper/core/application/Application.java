@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * An entry of the chart's value {@code applications}.
  *
  * @param name also its login, and the common name of its certificate
- * @param path the value {@code path}, or else the first of {@code paths}: members of version 0.3.0 read only this
+ * @param path the value {@code path}, or else the first of {@code paths}
  * @param paths the value {@code paths}: the application creates these znodes itself, and none of them is its chroot
  * @param reportOnly whether members only record what they would refuse
  * @param maxZnodes below all its roots together
@@ -126,16 +126,7 @@ public record Application(
 
     /** The entry that goes on protecting one of its roots. */
     Application asRemoved(String root) {
-        return only(root, true);
-    }
-
-    /** One entry for each root. */
-    public Stream<Application> split() {
-        return roots(path, paths).map(root -> only(root, removed));
-    }
-
-    private Application only(String root, boolean isRemoved) {
         List<String> own = paths.contains(root) ? List.of(root) : List.of();
-        return new Application(name, root, own, reportOnly, maxZnodes, maxBytes, readers, readersIgnoreAcls, isRemoved);
+        return new Application(name, root, own, reportOnly, maxZnodes, maxBytes, readers, readersIgnoreAcls, true);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
  * @param omitted how many more of this sort follow, which only a dry run lists
  */
 public record PathDifferences(List<PathDifference> listed, int omitted) implements JsonObject {
-    /** The field by which a request asks for {@link ProgramLine.Kind#DIFFERENCES}. Version 0.1.0 ignores it. */
+    /** The field by which a request asks for {@link ProgramLine.Kind#DIFFERENCES}. Programs of 0.6.0 send none without it. */
     public static final String WANTED = "differenceRecords";
 
     /** A line without its list must not pass for one without differences. */

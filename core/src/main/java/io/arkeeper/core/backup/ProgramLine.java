@@ -61,7 +61,6 @@ public record ProgramLine(Kind kind, String text) {
                 "-XX:CompileCommand=quiet",
                 // only compiled code decrypts with the processor's instructions
                 "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02",
-                "-Dzookeeper.extendedTypesEnabled=true", // without it, export of version 0.3.0 leaves out TTL nodes
                 "-Xss16m", // as the member, which has applied the same transactions
                 "-Xms96m",
                 "-Xmn48m",

@@ -9,8 +9,6 @@ import java.util.OptionalLong;
 public interface ProgramResults {
 
     /**
-     * The program of version 0.1.0 tells neither of these.
-     *
      * @param saved the ensemble's newest transaction that is in a backup; -1 for none
      * @param loss the sentence of a {@link Loss}
      */

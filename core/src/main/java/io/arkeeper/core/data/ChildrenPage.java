@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param total the children on all pages that match the filter
  * @param next the position after which the next page begins
- * @param order the one that was asked for. Members of 0.2.0 know none, and always answer in the order of the names
+ * @param order the one that was asked for
  */
 public record ChildrenPage(String path, long total, List<Child> children, Optional<String> next, Optional<Order> order)
         implements JsonObject {

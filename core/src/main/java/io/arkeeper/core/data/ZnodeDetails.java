@@ -11,7 +11,6 @@ import java.util.Optional;
  * A znode with its data.
  *
  * @param data in Base64; a member's answer has only one piece of it
- * @param stored empty from members before 0.4.0
  */
 public record ZnodeDetails(
         String path,

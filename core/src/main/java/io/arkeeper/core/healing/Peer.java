@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param leader the one behind which it serves, also if it refuses clients; empty if it does not serve
  * @param isRestoring whether it takes part in a restore
- * @param digests empty until it has caught up, and before version 0.5.0
+ * @param digests empty until it has caught up
  * @param storedBytes the size of its tree as a snapshot
  */
 public record Peer(

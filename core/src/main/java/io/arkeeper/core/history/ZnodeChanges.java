@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param changes the newest first
  * @param omitted how many older ones the limit left out
- * @param incidents the one with an offer first, then the newest first; empty from members of version 0.2.0
+ * @param incidents the one with an offer first, then the newest first
  * @param gaps the oldest first
  * @param timelines how many the backup has
  */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * What an export has written.
  *
- * @param zxid of the last transaction that it includes; members of version 0.3.0 name none
+ * @param zxid of the last transaction that it includes
  * @param ephemerals how many ephemeral nodes it left out
  * @param consistent whether all its znodes existed together at one moment
  * @param bytes of the file

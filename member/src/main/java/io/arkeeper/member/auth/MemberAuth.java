@@ -129,13 +129,6 @@ public final class MemberAuth implements AutoCloseable {
         return logins;
     }
 
-    /** The names with which clients can log in by SASL. Empty with Kerberos, where only the KDC knows them. */
-    public Optional<List<String>> saslUsers() {
-        return logins.kerberos().isPresent()
-                ? Optional.empty()
-                : Optional.of(logins.passwords().keySet().stream().sorted().toList());
-    }
-
     /** Why new users or keys are refused, or why clients are. */
     public List<String> warnings() {
         return Stream.concat(

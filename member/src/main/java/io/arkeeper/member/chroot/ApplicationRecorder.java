@@ -3,7 +3,6 @@ package io.arkeeper.member.chroot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.arkeeper.core.application.Application;
 import io.arkeeper.core.application.Applications;
 import io.arkeeper.member.auth.KnownApplications;
 import io.arkeeper.member.common.Loop;
@@ -52,7 +51,6 @@ public final class ApplicationRecorder implements AutoCloseable {
         Applications wanted = new Applications(applications.current().applications().stream()
                 .filter(each ->
                         !each.removed() || znode(served.get(), each.path()).isPresent())
-                .flatMap(Application::split) // version 0.3.0 reads only one path of an entry
                 .toList());
         if (served.get().leads() && served.get().isServed() && !wanted.equals(applications.stored())) {
             try {

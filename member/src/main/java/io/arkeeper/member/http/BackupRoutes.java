@@ -65,7 +65,6 @@ record BackupRoutes(MemberParts member, RestoreRequests restores) {
                 member.tls().map(tls -> tls.store().material()));
         return HttpAnswer.json(JSON.std.asString(restores.programContext(predecessors)
                 .put("txnLog", member.settings().txnLog().map(Path::toString))
-                .put("saslUsers", member.auth().saslUsers()) // for programs before version 0.5.0
                 .put(AcceptedClients.FIELD, accepted.toMap())
                 .put("aclSchemes", EmbeddedServer.aclSchemes())
                 .put("enforcesQuotas", Boolean.getBoolean("zookeeper.enforceQuota"))

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /**
  * The znodes on {@code controlPort}: each path below {@code /data} takes a POST of JSON, see {@link DataRequest}. A
- * missing znode is 410, because members of the earlier release answer 404 to all of them.
+ * missing znode is 410, because 404 means an unknown route.
  */
 final class DataRoutes implements AutoCloseable {
 

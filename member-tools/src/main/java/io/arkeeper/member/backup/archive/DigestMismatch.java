@@ -10,8 +10,7 @@ final class DigestMismatch extends DamagedBackup {
     DigestMismatch(String what, ArchivedSnapshot snapshot) {
         super(
                 what,
-                ". To restore the data although some znodes may be wrong, run 'arkeeper restore' of version 0.5.0 or later"
-                        + " with --accept-digest-mismatch");
+                ". To restore the data although some znodes may be wrong, run 'arkeeper restore' with --accept-digest-mismatch");
         this.snapshot = snapshot;
     }
 

@@ -125,7 +125,6 @@ record ExportFile(
         fields.put(
                 "acl",
                 znode.acl().stream()
-                        .distinct() // members before version 0.5.0 refuse a file that repeats an entry
                         .map(entry -> new FieldWriter()
                                 .put("scheme", entry.getId().getScheme())
                                 .put("id", entry.getId().getId())

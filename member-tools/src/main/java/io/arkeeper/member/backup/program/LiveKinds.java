@@ -49,11 +49,9 @@ record LiveKinds(ControlPort control) {
         DataRequest request = new DataRequest.Owners(paths, new DataRequest.Applied(Optional.of(0L)));
         ControlPort.Answer answer = control.post(
                 DataRequest.route(request.getClass()), "application/json", JSON.std.asString(request.toMap()), TIMEOUT);
-        return switch (answer.status()) {
-            case HttpURLConnection.HTTP_OK -> Tree.strict(JSON.std.mapFrom(answer.body()));
-            // A local member of version 0.2.0 lacks the route, and the command warns of that.
-            case HttpURLConnection.HTTP_NOT_FOUND -> Tree.strict(Map.of());
-            default -> throw new IOException("HTTP %d: %s".formatted(answer.status(), answer.body()));
-        };
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException("HTTP %d: %s".formatted(answer.status(), answer.body()));
+        }
+        return Tree.strict(JSON.std.mapFrom(answer.body()));
     }
 }

@@ -34,7 +34,7 @@ import org.apache.zookeeper.proto.SetDataRequest;
  * The requests that make changes, and their sizes. A member closes the connection after a request above its limit.
  *
  * @param limit the member's {@code limits.requestBytes}
- * @param isGuarded whether the leader has {@link GuardedWrites}
+ * @param isGuarded whether the leader has {@link GuardedWrites}; during an adoption it is plain ZooKeeper
  */
 record PathRequests(WantedTree backup, int limit, boolean isGuarded) {
 

@@ -87,7 +87,7 @@ final class PathSync {
         return new Planned(requests.possible(plan, otherVersions::add), later, otherVersions);
     }
 
-    /** The reasons to write nothing at all. Commands before version 0.4.0 tell a restore no limits. */
+    /** The reasons to write nothing at all. */
     List<String> refusals(PathComparison comparison, PathPlan plan) throws KeeperException, InterruptedException {
         PathRoom room = new PathRoom(requests, plan, source.work());
         Tree.strict(request.fields())
@@ -104,18 +104,17 @@ final class PathSync {
         List<String> warnings = new ArrayList<>();
         List<String> others = planned.otherVersions();
         if (!others.isEmpty()) {
-            warnings.add(
-                    "the data version of %s cannot be set, because %s. An application may depend on it"
-                            .formatted(
-                                    first(others),
-                                    requests.isGuarded()
-                                            ? "the data leave no room for that in a request; raise limits.requestBytes"
-                                            : "the leader runs a version before 0.4.0; finish the upgrade, and run the command again"));
+            warnings.add("the data version of %s cannot be set, because %s. An application may depend on it"
+                    .formatted(
+                            first(others),
+                            requests.isGuarded()
+                                    ? "the data leave no room for that in a request; raise limits.requestBytes"
+                                    : "the leader is plain ZooKeeper; finish the adoption, and run the command again"));
         }
         if (!requests.isGuarded()
                 && planned.plan().steps().anyMatch(step -> step.seen().isPresent())) {
             warnings.add(
-                    "the leader runs a version before 0.4.0, so each znode is checked just before it is written; a znode that a client recreates or gives another ACL in that instant can be overwritten or deleted");
+                    "the leader is plain ZooKeeper, so each znode is checked just before it is written; a znode that a client recreates or gives another ACL in that instant can be overwritten or deleted");
         }
         named(
                         planned,
@@ -211,8 +210,8 @@ final class PathSync {
             return "the connection to the member was lost, so some of them may have been made";
         }
         if (codes.contains(PathWriter.COUNTER_BEHIND)) {
-            return "the leader's version cannot advance a sequence counter so far, and numbers are issued again until then:"
-                    + " finish the upgrade";
+            return "the leader is plain ZooKeeper, which cannot advance a sequence counter so far, and numbers are issued again until then:"
+                    + " finish the adoption";
         }
         if (codes.contains(Code.INVALIDACL)) {
             return "an ACL has a scheme that this ensemble lacks: set applications, auth.users or auth.kerberos for sasl, and tls for x509";

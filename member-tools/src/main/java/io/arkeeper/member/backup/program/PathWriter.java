@@ -238,7 +238,7 @@ final class PathWriter {
         refuse(change, outcome);
     }
 
-    /** A leader of version 0.1.0 advances a counter by one for each creation. */
+    /** Plain ZooKeeper, which leads during an adoption, advances a counter by one for each creation. */
     private void checkCounter(PathChange change) throws IOException, InterruptedException {
         requireRunning();
         try {

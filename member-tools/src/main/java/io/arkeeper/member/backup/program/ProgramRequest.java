@@ -74,7 +74,7 @@ record ProgramRequest(Map<String, Object> fields) {
         return text("folder").or(() -> text("from")).isEmpty();
     }
 
-    /** What the ensemble holds; commands of version 0.1.0 do not tell it. */
+    /** What the ensemble holds; empty if the program runs without one. */
     Optional<PresentData> present() {
         return Tree.strict(fields).child("present").map(each -> each.as(PresentData.class));
     }

@@ -66,9 +66,9 @@ final class GuardedWritesIT extends PathRestoreFixture {
         }
     }
 
-    /** For an ordinary client, the leader acts as one of version 0.3.0 does for the superuser. */
+    /** For an ordinary client, the leader acts as plain ZooKeeper does for the superuser. */
     @Test
-    void withAnOlderLeader_eachZnodeIsCheckedJustBefore_andVersionsAreNamed() throws Exception {
+    void withAPlainLeader_eachZnodeIsCheckedJustBefore_andVersionsAreNamed() throws Exception {
         create("/older", "/older/again", "/older/gone");
         client.setData("/older/gone", null, -1);
         ReplayedTree wanted = replayNow();

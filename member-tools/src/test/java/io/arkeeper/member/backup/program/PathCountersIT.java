@@ -166,9 +166,9 @@ final class PathCountersIT extends PathRestoreFixture {
         return sink;
     }
 
-    /** For an ordinary client, the leader counts as one of version 0.1.0 does for the superuser. */
+    /** For an ordinary client, the leader counts as plain ZooKeeper does for the superuser. */
     @Test
-    void withAnOlderLeader_aCounterAdvancesOneByOne_orIsReportedAsBehind() throws Exception {
+    void withAPlainLeader_aCounterAdvancesOneByOne_orIsReportedAsBehind() throws Exception {
         create("/near", "/far");
         ReplayedTree tree = replayNow();
         PathChange far = new PathChange(PathChange.Kind.SEQUENCE, "/far", 5_000_000);

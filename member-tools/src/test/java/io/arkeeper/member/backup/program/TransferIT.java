@@ -95,7 +95,7 @@ final class TransferIT {
         client.delete(lock("/app/locks"), -1);
         lastLock = lock("/app/locks");
         source = content("/app");
-        exported = export("/app", false);
+        exported = export("/app");
         stop();
         start("target");
     }
@@ -163,8 +163,8 @@ final class TransferIT {
         return new Ended(lines.getLast(), sent.toByteArray());
     }
 
-    private Ended export(String path, boolean allowChanges) throws Exception {
-        return run(Map.of("task", "export", "path", path, "allowChanges", allowChanges), new byte[0]);
+    private Ended export(String path) throws Exception {
+        return run(Map.of("task", "export", "path", path), new byte[0]);
     }
 
     private ImportPlan preview(byte[] file, String target) throws Exception {
@@ -204,7 +204,7 @@ final class TransferIT {
         ACL owner = client.getACL("/twice", null).getFirst();
         client.setACL("/twice", Arrays.asList(ZooDefs.Ids.CREATOR_ALL_ACL.getFirst(), owner), -1);
         assertThat(client.getACL("/twice", null)).containsExactly(owner, owner);
-        byte[] file = export("/twice", false).file();
+        byte[] file = export("/twice").file();
 
         assertThat(preview(file, "/twice").changes()).isEmpty();
         importTo(file, "/once");
@@ -317,7 +317,7 @@ final class TransferIT {
     @Test
     void theWholeTreeIsExportedWithoutZooKeepersOwnZnodes() throws Exception {
         create("/d", new byte[3]);
-        byte[] file = export("/", false).file();
+        byte[] file = export("/").file();
 
         assertThat(preview(file, "/"))
                 .matches(plan ->
@@ -326,7 +326,7 @@ final class TransferIT {
                 .map(PathDifference::path)
                 .contains("/copy", "/copy/d")
                 .doesNotContain("/copy/zookeeper");
-        assertThat(export("/nothing", false).line().line()).startsWith("REFUSED /nothing does not exist");
+        assertThat(export("/nothing").line().line()).startsWith("REFUSED /nothing does not exist");
     }
 
     @Test
@@ -382,9 +382,9 @@ final class TransferIT {
         });
         try {
             await().until(() -> !written.isEmpty());
-            for (boolean allowChanges : List.of(false, true, false, true)) {
+            for (int round = 0; round < 4; round++) {
                 long acknowledged = written.lastKey();
-                Ended ended = export("/busy", allowChanges);
+                Ended ended = export("/busy");
 
                 Exported result = ended.result().as(Exported.class);
                 ExportFile file =

@@ -20,7 +20,7 @@ import org.apache.zookeeper.txn.SetDataTxn;
 /**
  * Gives two meanings to an expected version below -1 in a request of the superuser, for the console, {@code import} and
  * {@code restore --path}. In a {@code setData} of a {@code multi} it is a {@link #raiseTo new data version}, and anywhere else
- * a {@link #condition} or {@link #sameZnode}. Other clients get {@code BadVersion} for both, and so does the superuser from an older leader.
+ * a {@link #condition} or {@link #sameZnode}. Other clients get {@code BadVersion} for both, and so does the superuser from plain ZooKeeper.
  *
  * <p>The transactions are ordinary ones: each states the znode's new version, so members of any version apply it.
  */

@@ -519,7 +519,7 @@ image:
   registry: ""
   # -- Repository in the registry.
   repository: arkeeper/zookeeper
-  # -- Tag. Empty: the chart's appVersion.
+  # -- Tag, of members of 0.6.0 or newer. Empty: the chart's appVersion.
   tag: ""
   # -- Digest, sha256: and 64 hexadecimal digits. If it is set, the tag is ignored.
   digest: ""
@@ -549,8 +549,7 @@ appLabel: zookeeper
 checkSelectors: true
 
 # -- Whether `helm upgrade` refuses to restart the members while only a bare quorum is ready, to remove voters that cannot
-# give up their votes, and to start a parked ensemble with too few of its voters. It also refuses to restart members of
-# 0.3.0 with a backup, whose leader must be last.
+# give up their votes, and to start a parked ensemble with too few of its voters.
 checkQuorum: true
 
 # -- More labels for the pods, also that of `helm test`.

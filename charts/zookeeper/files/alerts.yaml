@@ -39,7 +39,7 @@ alerts:
   - alert: ZooKeeperDataDiffer
     severity: critical
     for: 1m
-    expr: max by (pod) (arkeeper_data_differ{$members} == 1 or (increase(digest_mismatches_count{$members}[15m]) > 0 unless arkeeper_data_differ{$members}))
+    expr: max by (pod) (arkeeper_data_differ{$members} == 1)
     summary: The data of {{ $labels.pod }} differ from the leader's.
   - alert: ZooKeeperTreesDiffer
     severity: critical
@@ -198,8 +198,7 @@ alerts:
   # Certificates and logins
   - alert: ZooKeeperCertificateExpires
     for: 0s
-    # certificateDays, or a thirtieth of a long lifetime (at most 90 days), but never before the last quarter. Members
-    # before 0.5.0 report no lifetime.
+    # certificateDays, or a thirtieth of a long lifetime (at most 90 days), but never before the last quarter.
     expr: |-
       min by (pod) (
         (

@@ -5,8 +5,7 @@ groups:
     rules:
       - alert: ZooKeeperHasNoLeader
         expr: |-
-          absent(quorum_size{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"}
-          unless on (pod) arkeeper_ready{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"} == 0)
+          absent(arkeeper_ready{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"} == 1)
         for: 1m
         labels:
           severity: "critical"
@@ -29,9 +28,9 @@ groups:
       - alert: ZooKeeperCannotLoseAMember
         expr: |-
           (count by (namespace, pod) (arkeeper_ready{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"} == 0)
-          or absent(quorum_size{namespace="zk", pod="myzk-zookeeper-0"})
-          or absent(quorum_size{namespace="zk", pod="myzk-zookeeper-1"})
-          or absent(quorum_size{namespace="zk", pod="myzk-zookeeper-2"}))
+          or absent(arkeeper_ready{namespace="zk", pod="myzk-zookeeper-0"})
+          or absent(arkeeper_ready{namespace="zk", pod="myzk-zookeeper-1"})
+          or absent(arkeeper_ready{namespace="zk", pod="myzk-zookeeper-2"}))
           and on () max(synced_followers{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"}) < floor(max(quorum_size{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"}) / 2) + 1
           and on () max(quorum_size{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"}) > 1
         for: 5m
@@ -55,7 +54,7 @@ groups:
           runbook: docs/runbooks.md#zookeepervolumealmostfull
       - alert: ZooKeeperDataDiffer
         expr: |-
-          max by (pod) (arkeeper_data_differ{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"} == 1 or (increase(digest_mismatches_count{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"}[15m]) > 0 unless arkeeper_data_differ{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"}))
+          max by (pod) (arkeeper_data_differ{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"} == 1)
         for: 1m
         labels:
           severity: "critical"
@@ -111,9 +110,9 @@ groups:
       - alert: ZooKeeperMemberIsDown
         expr: |-
           count by (namespace, pod) (arkeeper_ready{namespace="zk", pod=~"myzk-zookeeper-[0-9]+"} == 0)
-          or absent(quorum_size{namespace="zk", pod="myzk-zookeeper-0"})
-          or absent(quorum_size{namespace="zk", pod="myzk-zookeeper-1"})
-          or absent(quorum_size{namespace="zk", pod="myzk-zookeeper-2"})
+          or absent(arkeeper_ready{namespace="zk", pod="myzk-zookeeper-0"})
+          or absent(arkeeper_ready{namespace="zk", pod="myzk-zookeeper-1"})
+          or absent(arkeeper_ready{namespace="zk", pod="myzk-zookeeper-2"})
         for: 5m
         labels:
           severity: "warning"

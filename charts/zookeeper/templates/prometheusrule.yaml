@@ -1,8 +1,7 @@
 {{- include "zookeeper.prepareValues" . }}
 {{- /*
 What stands for the names in files/alerts.yaml, as JSON. Members are selected by namespace and pod, which both kinds of
-monitors set. The alerts about serving read quorum_size, which a member has only while it serves, because members of 0.1.0
-lack arkeeper_ready. Each pod is named, because a pod that does not exist has no series.
+monitors set. Each pod is named, because a pod that does not exist has no series.
 */ -}}
 {{- define "zookeeper.alertTerms" -}}
 {{- $name := include "arkeeper.fullname" . -}}
@@ -11,14 +10,14 @@ lack arkeeper_ready. Each pod is named, because a pod that does not exist has no
 {{- $members := printf "%s, pod=~%q" $namespace (include "zookeeper.podPattern" .) -}}
 {{- $absent := list -}}
 {{- range until (int .Values.servers) -}}
-{{- $absent = append $absent (printf "absent(quorum_size{%s, pod=\"%s-%d\"})" $namespace $name .) -}}
+{{- $absent = append $absent (printf "absent(arkeeper_ready{%s, pod=\"%s-%d\"})" $namespace $name .) -}}
 {{- end -}}
 {{- $notReady := "count by (namespace, pod) (arkeeper_ready{%s} == 0)" -}}
 {{- $terms := dict "$members}" (print $members "}") "$members," (print $members ",") -}}
-{{- $_ := set $terms "$serving" (printf "quorum_size{%s}\nunless on (pod) arkeeper_ready{%s} == 0" $members $members) -}}
+{{- $_ := set $terms "$serving" (printf "arkeeper_ready{%s} == 1" $members) -}}
 {{- $_ := set $terms "$votersDown" (join "\nor " (prepend $absent (printf $notReady $voters))) -}}
 {{- range until (int .Values.observers) -}}
-{{- $absent = append $absent (printf "absent(quorum_size{%s, pod=\"%s-observer-%d\"})" $namespace $name .) -}}
+{{- $absent = append $absent (printf "absent(arkeeper_ready{%s, pod=\"%s-observer-%d\"})" $namespace $name .) -}}
 {{- end -}}
 {{- $_ := set $terms "$membersDown" (join "\nor " (prepend $absent (printf $notReady $members))) -}}
 {{- range $key, $number := merge (pick .Values.backup "snapshotHours" "verifyHours") (pick .Values.limits "outstandingRequests") -}}

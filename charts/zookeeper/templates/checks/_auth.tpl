@@ -10,10 +10,6 @@ auth.users.existingSecret and auth.kerberos.keytabSecret are both set, expected 
 {{- if and $auth.required (not (include "zookeeper.authSchemes" .)) }}
 auth.required is true, but clients have no way to authenticate; set applications, auth.users.existingSecret, auth.kerberos.keytabSecret, or tls.enabled with tls.clientAuth need or want
 {{- end -}}
-{{- $tag := toString .Values.image.tag -}}
-{{- if and $auth.controlToken (not .Values.image.digest) (regexMatch "^3[.][0-9.]+-0[.][123][.][0-9]+$" $tag) }}
-auth.controlToken is true and image.tag is {{ $tag }}, expected members of version 0.4.0 or newer, because older ones do not start with it; use a newer image
-{{- end -}}
 {{- $required := dict "keytabSecret" $auth.kerberos.keytabSecret "principal" $auth.kerberos.principal "krb5Conf" $auth.kerberos.krb5Conf -}}
 {{- if or $auth.kerberos.keytabSecret $auth.kerberos.principal $auth.kerberos.krb5Conf -}}
 {{- range $name, $value := $required -}}

@@ -34,6 +34,7 @@ Usage: compact (splitList "\n" (include "zookeeper.problems" .))
 {{- include "zookeeper.problems.monitors" . }}
 {{- include "zookeeper.problems.alerts" . }}
 {{- include "zookeeper.problems.partition" . }}
+{{- include "zookeeper.problems.oldVersions" . }}
 {{- include "zookeeper.problems.upgrade" . }}
 {{- end -}}
 

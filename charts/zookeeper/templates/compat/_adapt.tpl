@@ -63,7 +63,6 @@ Usage: {{ include "zookeeper.adapt.set" (list ROOT SECTION PATH VALUE REASON) }}
 {{- $key := last (splitList "." (index . 2)) -}}
 {{- if ne (toString (get (index . 1) $key)) (toString (index . 3)) -}}
 {{- $_ := set (index . 1) $key (index . 3) -}}
-{{- $_ := set $t.adapted (index . 2) (index . 3) -}}
 {{- $_ := set $t "lines" (append $t.lines (printf "adapted: %s=%s (%s)" (index . 2) (include "zookeeper.shown" (index . 3)) (last .))) -}}
 {{- end -}}
 {{- end -}}
@@ -89,7 +88,7 @@ preset, and the request grows to hold the heap. A `heap` other than the default 
 {{- $mebibytes := int64 (divf (include "zookeeper.quantityNumber" $most) 1048576) -}}
 {{- $heap = printf "%dm" (max 32 (div $mebibytes 2) (sub $mebibytes 1024)) -}}
 {{- end -}}
-{{- if and $limit .translation.isForeign (or $noHeap (ne $heap $values.heap)) -}}
+{{- if and $limit (or $noHeap (ne $heap $values.heap)) -}}
 {{- $heap = include "zookeeper.adapt.roomForClient" (list . $heap) -}}
 {{- end -}}
 {{- include "zookeeper.adapt.set" (list . $values "heap" $heap "the heap must fit into the pod's memory") -}}
@@ -174,7 +173,7 @@ unless the chart knows where its image was pushed.
 {{- $repository := toString $image.repository -}}
 {{- $tag := toString $image.tag -}}
 {{- $isBitnami := or (regexMatch "(^|/)(bitnami[a-z]*|signoz)[/-]zookeeper$" $repository) (regexMatch "^[0-9.]+-(debian|ol|photon)-[0-9]+" $tag) -}}
-{{- $isStock := and .translation.taken (or (regexMatch "^3[.][0-9]+([.][0-9]+)?(@sha256:.*)?$" $tag) (regexMatch "^(docker.io/)?library/zookeeper$|k8szk$" $repository)) -}}
+{{- $isStock := and .translation.isForeign (or (regexMatch "^3[.][0-9]+([.][0-9]+)?(@sha256:.*)?$" $tag) (regexMatch "^(docker.io/)?library/zookeeper$|k8szk$" $repository)) -}}
 {{- if or $isBitnami $isStock -}}
 {{- $keys := list "tag" "digest" -}}
 {{- if not (hasSuffix $defaults.repository $repository) -}}
@@ -184,12 +183,9 @@ unless the chart knows where its image was pushed.
 {{- $keys = prepend $keys "registry" -}}
 {{- end -}}
 {{- range $key := $keys -}}
-{{- if not (get $image $key) -}}
-{{- else if or $isBitnami $.translation.isForeign -}}
+{{- if get $image $key -}}
 {{- $_ := set $image $key (get $defaults $key) -}}
 {{- include "zookeeper.translate.ignore" (list (dict "root" $ "path" (print "image." $key)) "members run only from Arkeeper's image") -}}
-{{- else if ne (toString (get $image $key)) (get $defaults $key) -}}
-{{- include "zookeeper.refuseAdaptation" (list $ (printf "ignored image.%s" $key) "remove that value") -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -197,7 +193,7 @@ unless the chart knows where its image was pushed.
 
 {{/*
 OpenShift chooses the user and groups of pods, so the chart leaves them out there, unless Bitnami's global value disables
-that. Older charts did so only among values of another chart; the running pods show whether they did.
+that. A release whose running pods have a user can still ignore that (_still_ignored.tpl).
 */}}
 {{- define "zookeeper.adapt.openShift" -}}
 {{- $mode := include "zookeeper.translate.given" (list . "global.compatibility.openshift.adaptSecurityContext") | lower | default "auto" -}}

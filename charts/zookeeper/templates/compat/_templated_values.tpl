@@ -10,14 +10,10 @@ Takes root, and the values that were found, by path.
 {{- $port := $values.httpPort | default .root.generated.defaults.httpPort -}}
 {{- include "zookeeper.overlay" (dict "object" $given "patch" (dict "metrics" (dict "containerPort" $port) "containerPorts" (dict "metrics" $port))) -}}
 {{- $context := set (omit .root "Values") "Values" $given -}}
-{{- range $i, $section := list $values $values.service $values.serviceAccount .found -}}
+{{- range $section := list $values $values.service $values.serviceAccount .found -}}
 {{- range $key, $value := pick (ternary $section dict (kindIs "map" $section)) "affinity" "annotations" "commonAnnotations" "commonLabels" "extraEnvVars" "extraVolumeMounts" "extraVolumes" "hostAliases" "nodeSelector" "podAnnotations" "podLabels" "service.headless" "tolerations" "topologySpreadConstraints" -}}
 {{- $yaml := ternary $value (toYaml $value) (kindIs "string" $value) -}}
-{{- if not (or $.root.translation.isForeign (has $key $.root.translation.shared)) -}}
-{{- if contains "{{" $yaml -}}
-{{- include "zookeeper.refuseAdaptation" (list $.root (printf "rendered %s%s as a template" (index (list "" "service." "serviceAccount.") $i) $key) "write out the result, or move text that must keep its braces to `merge`") -}}
-{{- end -}}
-{{- else if and $value (or (kindIs "string" $value) (contains "{{" $yaml)) -}}
+{{- if and (or $.root.translation.isForeign (has $key $.root.translation.shared)) $value (or (kindIs "string" $value) (contains "{{" $yaml)) -}}
 {{- $_ := set $section $key (dig "value" $value (fromYaml (print "value:" (tpl $yaml $context | nindent 2)))) -}}
 {{- end -}}
 {{- end -}}

@@ -10,7 +10,7 @@ so that only this chart's values are checked. The result is in .translation:
 What objects need besides values goes to .derived.
 */}}
 {{- define "zookeeper.translate" -}}
-{{- $t := dict "table" (.Files.Get "files/other-charts.yaml") "taken" list "unknown" list "sources" dict "lines" list "ignored" dict "problems" list "adapted" dict "isForeign" false -}}
+{{- $t := dict "table" (.Files.Get "files/other-charts.yaml") "taken" list "unknown" list "sources" dict "lines" list "ignored" dict "problems" list "isForeign" false -}}
 {{- $_ := set . "translation" $t -}}
 {{- $_ := set $t "given" (deepCopy (omit .Values)) -}}
 {{- $found := dict -}}

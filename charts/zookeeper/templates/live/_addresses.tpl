@@ -58,7 +58,7 @@ files/quorum-checked to its copy of the chart.
 {{- end -}}
 
 {{/*
-Whether the upgrade undoes a change of the addresses that an older chart or a GitOps tool has made. A member with a wrong
+Whether the upgrade undoes a change of the addresses that a GitOps tool has made. A member with a wrong
 clusterDomain is never ready, so the last pod template that was rolled out completely has the checksum of the right one.
 Members do stay ready with other ports in their settings, so the ports of each template that Kubernetes remembers count.
 With checkSelectors=false, Helm may lack the permission to list these, and it is enough that a rollout is unfinished.

@@ -37,27 +37,6 @@ StatefulSet {{ $name }} has {{ $ready }} of {{ $replicas }} pods ready, and this
 {{- end -}}
 
 {{/*
-A member of 0.3.0 with a backup can use a zxid twice after it wins an election, so the leader must restart last.
-The image's tag tells the version. For a digest or a custom tag, the version of the chart that installed it counts.
-*/}}
-{{- define "zookeeper.problems.leaderLast" -}}
-{{- $found := include "zookeeper.runningSet" . | fromJson -}}
-{{- if and (gt (dig "spec" "replicas" 0 $found | int64) 1) .Values.checkQuorum (not (.Files.Get "files/quorum-checked")) -}}
-{{- $member := include "zookeeper.memberOf" $found.spec.template | fromJson -}}
-{{- $version := regexFind ":3[.][0-9.]+-[0-9.]+" (toString $member.image) | default (dig "metadata" "labels" "app.kubernetes.io/version" "" $found) -}}
-{{- $isAffected := and (contains "-0.3." $version) (contains "\"ARKEEPER_BACKUP_TARGET\"" (toJson $member.env)) -}}
-{{- $isHeld := eq (include "zookeeper.rolloutHold" $found) "leader-last" -}}
-{{- if or $isAffected $isHeld -}}
-{{- $wanted := (include "zookeeper.finishedSet" . | fromYaml).spec -}}
-{{- $changes := include "zookeeper.templateChanges" (list "" "" $wanted.template $found.spec.template) | trim -}}
-{{- if and (include "zookeeper.replacesPods" (list $wanted $found.spec)) (or $changes $isHeld) }}
-StatefulSet {{ $found.metadata.name }} runs members of 0.3.0 with a backup, which can damage their logs unless the leader restarts last; run 'arkeeper upgrade {{ .Release.Name }} -n {{ .Release.Namespace }}' with the same values, which keeps that order. With Helm alone, add --set merge.statefulSet.spec.updateStrategy.type=OnDelete, delete the pods one at a time with the leader's last, and then set that value to RollingUpdate. To accept the risk, set checkQuorum to false
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{/*
 Whether Kubernetes replaces running pods of an earlier revision under the wanted strategy. A partition from kubectl does not
 count, because Helm removes it if the last revision's values had one too.
 Usage: {{ include "zookeeper.replacesPods" (list WANTED_SPEC FOUND_SPEC) }}

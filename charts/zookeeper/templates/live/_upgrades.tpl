@@ -19,7 +19,6 @@ admission webhook or a post-renderer may add them again.
 {{- include "zookeeper.problems.addresses" . -}}
 {{- include "zookeeper.problems.removals" . -}}
 {{- include "zookeeper.problems.bareQuorum" . -}}
-{{- include "zookeeper.problems.leaderLast" . -}}
 {{- include "zookeeper.problems.otherUser" . -}}
 {{- include "zookeeper.problems.unparking" . -}}
 {{- include "zookeeper.problems.earlierData" . -}}

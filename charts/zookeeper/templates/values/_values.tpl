@@ -32,7 +32,7 @@ Objects read .Values and .derived, which has what follows from several values or
 {{- if .translation.isForeign -}}
 {{- include "zookeeper.adapt" . -}}
 {{- else if .translation.taken -}}
-{{- include "zookeeper.refuseAdaptations" . -}}
+{{- include "zookeeper.dropOwnCommonLabels" . -}}
 {{- end -}}
 {{- $_ := set . "valueProblems" (print .valueProblems (include "zookeeper.readExtraObjects" .)) -}}
 {{- if not .Chart.IsRoot -}}

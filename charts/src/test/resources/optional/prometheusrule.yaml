@@ -18,8 +18,7 @@ spec:
       rules:
         - alert: ZooKeeperHasNoLeader
           expr: |-
-            absent(quorum_size{namespace="default", pod=~"myzk-zookeeper-[0-9]+"}
-            unless on (pod) arkeeper_ready{namespace="default", pod=~"myzk-zookeeper-[0-9]+"} == 0)
+            absent(arkeeper_ready{namespace="default", pod=~"myzk-zookeeper-[0-9]+"} == 1)
           for: 1m
           labels:
             severity: "critical"
@@ -42,9 +41,9 @@ spec:
         - alert: ZooKeeperCannotLoseAMember
           expr: |-
             (count by (namespace, pod) (arkeeper_ready{namespace="default", pod=~"myzk-zookeeper-[0-9]+"} == 0)
-            or absent(quorum_size{namespace="default", pod="myzk-zookeeper-0"})
-            or absent(quorum_size{namespace="default", pod="myzk-zookeeper-1"})
-            or absent(quorum_size{namespace="default", pod="myzk-zookeeper-2"}))
+            or absent(arkeeper_ready{namespace="default", pod="myzk-zookeeper-0"})
+            or absent(arkeeper_ready{namespace="default", pod="myzk-zookeeper-1"})
+            or absent(arkeeper_ready{namespace="default", pod="myzk-zookeeper-2"}))
             and on () max(synced_followers{namespace="default", pod=~"myzk-zookeeper-[0-9]+"}) < floor(max(quorum_size{namespace="default", pod=~"myzk-zookeeper-[0-9]+"}) / 2) + 1
             and on () max(quorum_size{namespace="default", pod=~"myzk-zookeeper-[0-9]+"}) > 1
           for: 5m
@@ -68,7 +67,7 @@ spec:
             runbook: docs/runbooks.md#zookeepervolumealmostfull
         - alert: ZooKeeperDataDiffer
           expr: |-
-            max by (pod) (arkeeper_data_differ{namespace="default", pod=~"myzk-zookeeper-[0-9]+"} == 1 or (increase(digest_mismatches_count{namespace="default", pod=~"myzk-zookeeper-[0-9]+"}[15m]) > 0 unless arkeeper_data_differ{namespace="default", pod=~"myzk-zookeeper-[0-9]+"}))
+            max by (pod) (arkeeper_data_differ{namespace="default", pod=~"myzk-zookeeper-[0-9]+"} == 1)
           for: 1m
           labels:
             severity: "critical"
@@ -124,9 +123,9 @@ spec:
         - alert: ZooKeeperMemberIsDown
           expr: |-
             count by (namespace, pod) (arkeeper_ready{namespace="default", pod=~"myzk-zookeeper-[0-9]+"} == 0)
-            or absent(quorum_size{namespace="default", pod="myzk-zookeeper-0"})
-            or absent(quorum_size{namespace="default", pod="myzk-zookeeper-1"})
-            or absent(quorum_size{namespace="default", pod="myzk-zookeeper-2"})
+            or absent(arkeeper_ready{namespace="default", pod="myzk-zookeeper-0"})
+            or absent(arkeeper_ready{namespace="default", pod="myzk-zookeeper-1"})
+            or absent(arkeeper_ready{namespace="default", pod="myzk-zookeeper-2"})
           for: 5m
           labels:
             severity: "warning"

@@ -21,7 +21,6 @@ class AuthTest {
     @CsvSource(delimiter = '|', textBlock = """
                     auth: {required: true} | auth.required is true, but clients have no way to authenticate; set applications, auth.users.existingSecret, auth.kerberos.keytabSecret, or tls.enabled with tls.clientAuth need or want
                     {auth: {required: true}, tls: {enabled: true, clientAuth: none}} | auth.required is true, but clients have no way to authenticate; set applications, auth.users.existingSecret, auth.kerberos.keytabSecret, or tls.enabled with tls.clientAuth need or want
-                    {auth: {controlToken: true}, image: {tag: 3.10.0-0.3.0}} | auth.controlToken is true and image.tag is 3.10.0-0.3.0, expected members of version 0.4.0 or newer, because older ones do not start with it; use a newer image
                     auth: {kerberos: {principal: zookeeper/a@B, krb5Conf: c}} | auth.kerberos.keytabSecret is empty, but other values of auth.kerberos are set; set it, or remove the others
                     auth: {quorum: {existingSecret: a, user: ""}} | auth.quorum.user is empty, expected a key of the Secret in auth.quorum.existingSecret, such as member; set it
                     auth: {users: {existingSecret: a}, quorum: {existingSecret: a}} | auth.quorum.existingSecret and auth.users.existingSecret are both a, expected two Secrets, because a user's password would also work for a member; create another one

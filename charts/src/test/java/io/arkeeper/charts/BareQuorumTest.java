@@ -19,8 +19,6 @@ class BareQuorumTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final String SET = "StatefulSet/myzk-zookeeper";
-    private static final String BACKUP = "backup: {target: 'file:///backup', existingClaim: backup}\n";
-    private static final String OLD_IMAGE = "image: {tag: 3.10.0-0.3.0}\n";
 
     private Upgrades release = new Upgrades(MYZK);
 
@@ -109,48 +107,17 @@ class BareQuorumTest {
     }
 
     @Test
-    void membersOf030WithABackup_areNotRestartedInKubernetesOrder() throws Exception {
-        running(BACKUP + OLD_IMAGE, 3);
-
-        assertThat(release.problems(BACKUP, NOW))
-                .singleElement()
-                .asString()
-                .contains("runs members of 0.3.0 with a backup", "run 'arkeeper upgrade myzk -n ");
-        assertAccepted(BACKUP + OLD_IMAGE);
-        assertAccepted(BACKUP + "checkQuorum: false");
-        assertAccepted(BACKUP + "merge: {statefulSet: {spec: {updateStrategy: {type: OnDelete}}}}");
-    }
-
-    @Test
-    void behindADigest_theChartsVersionCounts() throws Exception {
-        running(BACKUP + "image: {digest: 'sha256:%s'}".formatted("a".repeat(64)), 3);
-        assertAccepted(BACKUP);
-
-        release.object(SET)
-                .getAsJsonObject("metadata")
-                .getAsJsonObject("labels")
-                .addProperty("app.kubernetes.io/version", "3.10.0-0.3.0");
-        assertThat(release.problems(BACKUP, NOW)).singleElement().asString().contains("members of 0.3.0");
-    }
-
-    @Test
-    void membersOf030WithoutABackup_areRestarted() throws Exception {
-        running(OLD_IMAGE, 3);
-
-        assertAccepted(BACKUP);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"quorum, 2, would cost the quorum", "leader-last, 3, members of 0.3.0"})
-    void aRolloutThatTheCommandHolds_isNotStartedWhileThatIsUnsafe(String hold, int ready, String why)
-            throws Exception {
-        running("merge: {statefulSet: {spec: {updateStrategy: {type: OnDelete}}}}", ready);
+    void aRolloutThatTheCommandHolds_isNotStartedWhileThatIsUnsafe() throws Exception {
+        running("merge: {statefulSet: {spec: {updateStrategy: {type: OnDelete}}}}", 2);
         release.object(SET).getAsJsonObject("status").addProperty("updateRevision", "b");
         release.object(SET)
                 .getAsJsonObject("metadata")
-                .add("annotations", Yaml.document("arkeeper.io/rollout-hold: " + hold));
+                .add("annotations", Yaml.document("arkeeper.io/rollout-hold: quorum"));
 
-        assertThat(release.problems("", NOW)).singleElement().asString().contains(why, "arkeeper upgrade");
+        assertThat(release.problems("", NOW))
+                .singleElement()
+                .asString()
+                .contains("would cost the quorum", "arkeeper upgrade");
         release.object(SET).getAsJsonObject("status").addProperty("updatedReplicas", 3);
         assertAccepted("");
     }

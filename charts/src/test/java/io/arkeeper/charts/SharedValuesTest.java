@@ -8,10 +8,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Values that Bitnami's chart has too adapt nothing else, and what 0.5.0 adapted because of them is refused. */
+/** Values that Bitnami's chart has too adapt nothing else. */
 class SharedValuesTest {
 
     private static final String SET = "StatefulSet/myzk-zookeeper";
@@ -28,47 +27,24 @@ class SharedValuesTest {
                 "volumePermissions: {enabled: false}",
                 "extraObjects: []"
             })
-    void aHeapThatTheOldChartHalved_isRefusedWithBothWaysOn(String shared) {
-        assertThat(Refusal.problems(HELM, MYZK.with(REQUEST_OF_THE_HEAP + shared)))
-                .containsExactly(
-                        "with %s, charts up to 0.5.0 also changed heap, and this chart does not; to keep a release as it runs, set heap=1024m; for heap=2G, set resources.requests.memory=3Gi"
-                                .formatted(shared.replaceFirst(":.*", "")));
+    void theHeapStays(String shared) throws Exception {
+        assertThat(member(HELM.render(MYZK.with(REQUEST_OF_THE_HEAP + shared))))
+                .contains("-Xmx2G", "\"memory\":\"2Gi\"");
     }
 
-    /** The settings are what 0.5.0 rendered for these values. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            resources: {requests: {memory: 1Gi}}                    | heap=1024m, resources.requests.memory=2Gi; for
-            heap: 4G                                                | resources.requests.memory=5Gi
-            heap: 1G, resources: {requests: {memory: 1Gi}}          | resources.requests.memory=2Gi
-            resources: {limits: {memory: 1Gi}}                      | heap=512m, resources.requests.memory=1Gi
-            resources: {limits: {cpu: 200m}}                        | resources.requests.cpu=200m
-            affinity: {podAntiAffinity: {}}                         | antiAffinity=""
-            serviceAccount: {create: false}                         | rbac.create=false
-            """)
-    void whatTheOldChartAdapted_isRefusedWithTheValuesToSet(String values, String settings) {
-        String withLabel = "{commonLabels: {team: a}, %s}".formatted(values);
+    @Test
+    void aTemplateInAnotherValue_andATagOfZooKeeper_stayAsWritten() throws Exception {
+        Manifest manifest =
+                HELM.render(MYZK.with(LABEL + "podAnnotations: {a: '{{ .Release.Name }}'}\nimage: {tag: 3.9.3}"));
 
-        assertThat(Refusal.problems(HELM, MYZK.with(withLabel)).getFirst())
-                .startsWith("with commonLabels, charts up to 0.5.0 also changed")
-                .contains("to keep a release as it runs, set " + settings);
+        assertThat(manifest.at(SET, "spec", "template", "metadata", "annotations", "a")
+                        .getAsString())
+                .isEqualTo("{{ .Release.Name }}");
+        assertThat(member(manifest)).contains("arkeeper/zookeeper:3.9.3");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            podAnnotations: {a: '{{ .Release.Name }}'}         | rendered podAnnotations as a template
-            service: {annotations: {a: '{{ .Release.Name }}'}} | rendered service.annotations as a template
-            image: {tag: 3.9.3}                                | ignored image.tag
-            """)
-    void whatTheOldChartReadDifferently_isRefused(String values, String difference) {
-        assertThat(Refusal.problems(HELM, MYZK.with(LABEL + values)))
-                .singleElement()
-                .asString()
-                .startsWith("with commonLabels, charts up to 0.5.0 also " + difference);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"service: {nodePort: 30000}", "podLabels: {app: shop}", "servrs: null"})
+    @ValueSource(strings = {"service: {nodePort: 30000}", "podLabels: {app: shop}", "servrs: null", "heap: 4G"})
     void aMistake_isRefusedAsWithoutThem(String mistake) {
         assertThat(Refusal.problems(HELM, MYZK.with(LABEL + mistake)))
                 .isNotEmpty()
@@ -84,7 +60,7 @@ class SharedValuesTest {
     }
 
     @Test
-    void theValuesToSet_areAccepted_andNoNoteSpeaksOfAnotherChart() throws Exception {
+    void noNoteSpeaksOfAnotherChart() throws Exception {
         Release release = MYZK.with(LABEL + REQUEST_OF_THE_HEAP + "heap: 1024m");
 
         assertThat(member(HELM.render(release))).contains("-Xmx1024m", "\"memory\":\"2Gi\"");

@@ -12,24 +12,25 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A value that chart 0.3.0 ignored does not change the pods of its releases. {@code PlatformsIT} has that chart itself. */
+/** A stored value that the StatefulSet records as ignored does not change the pods. Chart 0.6.0 wrote the records here. */
 class StillIgnoredTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final String SET = "StatefulSet/myzk-zookeeper";
     private static final String OPENSHIFT = "global: {arkeeper: {cluster: {openShift: true}}}";
+    private static final String GROUP = "podSecurityContext.fsGroup=fe675fe7";
 
     private Upgrades release = new Upgrades(MYZK);
 
     /** Installs with the values that had an effect, and returns the pods' spec. */
-    private JsonElement installedByOldChart(String values) throws Exception {
+    private JsonElement installed(String values, String ignored) throws Exception {
         JsonElement pods = pods(release.upgrade(values, NOW));
         release.object(SET)
                 .getAsJsonObject("metadata")
-                .getAsJsonObject("labels")
-                .addProperty("helm.sh/chart", "zookeeper-0.3.0");
+                .add("annotations", Yaml.document("arkeeper.io/ignored-values: " + ignored));
         return pods;
     }
 
@@ -42,17 +43,17 @@ class StillIgnoredTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{podSecurityContext: {fsGroup: 1001}, containerSecurityContext: {runAsUser: 1001, runAsGroup: 0}}",
-                "securityContext: {enabled: true, fsGroup: 1001, runAsUser: 1001}",
-                "volumePermissions: {enabled: true}",
-                "global: {cattle: {systemDefaultRegistry: rancher.example}}",
-                "global: {compatibility: {openshift: {adaptSecurityContext: force}}}",
-                OPENSHIFT
-            })
-    void unchangedValues_changeNoPodInThreeUpgrades_butApplyToANewRelease(String values) throws Exception {
-        JsonElement before = installedByOldChart("");
+    @CsvSource(delimiter = '|', textBlock = """
+            {podSecurityContext: {fsGroup: 1001}, containerSecurityContext: {runAsUser: 1001, runAsGroup: 0}} | containerSecurityContext.runAsGroup=5feceb66,containerSecurityContext.runAsUser=fe675fe7,podSecurityContext.fsGroup=fe675fe7
+            securityContext: {enabled: true, fsGroup: 1001, runAsUser: 1001}    | securityContext.fsGroup=fe675fe7,securityContext.runAsUser=fe675fe7
+            volumePermissions: {enabled: true}                                  | volumePermissions.enabled=b5bea41b
+            global: {cattle: {systemDefaultRegistry: rancher.example}}          | global.cattle.systemDefaultRegistry=d833b4a8
+            global: {compatibility: {openshift: {adaptSecurityContext: force}}} | OpenShift=32500d75
+            global: {arkeeper: {cluster: {openShift: true}}}                    | OpenShift=929260ad
+            """)
+    void unchangedValues_changeNoPodInThreeUpgrades_butApplyToANewRelease(String values, String ignored)
+            throws Exception {
+        JsonElement before = installed("", ignored);
 
         for (int upgrade = 1; upgrade <= 3; upgrade++) {
             assertThat(pods(release.upgrade(values, NOW)))
@@ -64,7 +65,7 @@ class StillIgnoredTest {
 
     @Test
     void aValueThatChangesOrIsAddedLater_applies() throws Exception {
-        installedByOldChart("");
+        installed("", GROUP + ",podSecurityContext.runAsUser=fe675fe7");
         release.upgrade("podSecurityContext: {fsGroup: 1001, runAsUser: 1001}", NOW);
 
         JsonObject later =
@@ -78,7 +79,7 @@ class StillIgnoredTest {
     @Test
     void theNotes_sayHowToApplyIt() throws Exception {
         String values = "podSecurityContext: {fsGroup: 1001}";
-        installedByOldChart("");
+        installed("", GROUP);
         assertThat(release.notes(values, NOW))
                 .contains("WARNING: The chart that created this release ignored podSecurityContext.fsGroup,")
                 .contains("annotate statefulset myzk-zookeeper arkeeper.io/ignored-values-' and upgrade again");
@@ -94,7 +95,7 @@ class StillIgnoredTest {
     @ValueSource(strings = {"", "\nmerge: {pod: {spec: {securityContext: {runAsUser: 1000680000}}}}"})
     void aReleaseThatWasAdaptedToOpenShift_staysAdapted(String more) throws Exception {
         String values = OPENSHIFT + "\nreplicaCount: 3\npodSecurityContext: {fsGroup: 1001}" + more;
-        JsonElement before = installedByOldChart(values);
+        JsonElement before = installed(values, GROUP);
 
         assertThat(pods(release.upgrade(values, NOW))).isEqualTo(before);
         assertThat(security(release.upgrade(values, NOW)).has("fsGroup")).isFalse();
@@ -103,7 +104,8 @@ class StillIgnoredTest {
     @Test
     void keysThatADependencyLeftToItsParent_stayIgnored(@TempDir Path directory) throws Exception {
         release = new Upgrades(MYZK.of(ParentChart.in(directory)));
-        JsonElement before = installedByOldChart("zookeeper: {replicaCount: 3}");
+        JsonElement before =
+                installed("zookeeper: {replicaCount: 3}", "extraObjects=a704a2d9,zookeeperConfig.tickTime=0604cd31");
         String values = "zookeeper: {replicaCount: 3, zookeeperConfig: {tickTime: 500}, extraObjects: [%s]}"
                 .formatted("{apiVersion: v1, kind: A, metadata: {name: a}}");
 
@@ -114,8 +116,7 @@ class StillIgnoredTest {
 
     @Test
     void theCommandsRendering_hasTheObjectsThatHelmApplies() throws Exception {
-        release.upgrade("commonLabels: {team: a}", NOW);
-        release.object(SET).getAsJsonObject("metadata").add("labels", Yaml.document("helm.sh/chart: zookeeper-0.3.0"));
+        installed("commonLabels: {team: a}", GROUP);
         String values = "commonLabels: {team: b}\npodSecurityContext: {fsGroup: 1001}\n";
         String facts =
                 "global: {arkeeper: {cluster: {statefulSets: {myzk-zookeeper: %s}}}}".formatted(release.object(SET));

@@ -89,9 +89,6 @@ final class AlertRulesST {
             2 down 5 9
             0 synced_followers 2 1x7 2x80
 
-            members of 0.1.0, at 7m:
-            * arkeeper_ready _
-
             no quorum, at 3m: HasNoLeader
             * quorum_size 3 stale
             * arkeeper_ready 1 0x90
@@ -123,10 +120,6 @@ final class AlertRulesST {
             a mismatch that has ended, at 4m:
             1 arkeeper_data_differ 0 0 1 0x90
             1 digest_mismatches_count 0 0 1x90
-
-            a member of 0.1.0 has only the counter, at 3m: DataDiffer 2
-            2 arkeeper_data_differ _
-            2 digest_mismatches_count 0 0 1x90
 
             at 7m: MemberRestarts 1
             1 process_start_time_seconds 1 2 3 4 5x90

@@ -419,7 +419,7 @@ final class ChartIT {
         }
     }
 
-    /** Needs a chart of an earlier version, and its image on the nodes; {@code scripts/released COMMIT image} makes both. */
+    /** Needs the chart of the last release, and its image on the nodes; {@code scripts/released COMMIT image} makes both. */
     @Test
     void anUpgradeFromAnEarlierChartAndARollback_keepTheDataAndTheBudget() {
         String earlier = Cluster.variable("ARKEEPER_TEST_EARLIER_CHART")

@@ -11,22 +11,16 @@ import io.arkeeper.systemtest.kube.ImageName;
 import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.testing.Checkout;
 import io.arkeeper.testing.TestAuthority;
-import io.arkeeper.testing.Tool;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/platforms.md promises of a running release. */
 @Tag("cluster")
 final class PlatformsIT {
-
-    /** Version 0.3.0, whose chart is the last that ignored the values for the pods' user and registry. */
-    private static final String V0_3_0 = "6bf0658b";
 
     private static final String SET = "statefulset/zk-zookeeper";
     private static final String SOFT = "antiAffinity: soft\n";
@@ -36,15 +30,6 @@ final class PlatformsIT {
         await().atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(condition);
-    }
-
-    private static Path chartOf(String commit, Path folder) {
-        String archive = folder.resolve("chart.tar").toString();
-        Tool.of("git", "archive", "-o", archive, commit, "charts/zookeeper")
-                .in(Checkout.root())
-                .ok();
-        Tool.of("tar", "-xf", archive).in(folder).ok();
-        return folder.resolve("charts/zookeeper");
     }
 
     private static void awaitReady(Namespace namespace, int pods) {
@@ -157,13 +142,14 @@ final class PlatformsIT {
         }
     }
 
-    /** No pod needs to start for this, so the nodes need no earlier image. */
+    /** Chart 0.6.0 wrote this record for a release of 0.3.0. No pod needs to start. */
     @Test
-    void aReleaseOfTheEarlierChart_keepsItsUserGroupRegistryAndClaims(@TempDir Path folder) {
-        String chart = chartOf(V0_3_0, folder).toString();
-        String values = """
-                servers: 1
-                nodeSelector: {example.com/pool: none}
+    void aReleaseWithIgnoredValues_keepsItsUserGroupRegistryAndClaims() {
+        String chart = Checkout.chart().toString();
+        String ignored = "containerSecurityContext.runAsUser=fe675fe7,global.cattle.systemDefaultRegistry=58fb1d75,"
+                + "podSecurityContext.fsGroup=fe675fe7,volumePermissions.enabled=b5bea41b";
+        String pending = "servers: 1\nnodeSelector: {example.com/pool: none}\n";
+        String values = pending + """
                 commonLabels: {team: a}
                 podSecurityContext: {fsGroup: 1001}
                 containerSecurityContext: {runAsUser: 1001}
@@ -173,7 +159,8 @@ final class PlatformsIT {
         String kept = ".spec.template.spec['securityContext','initContainers']}{.spec.volumeClaimTemplates";
         for (Cluster cluster : Cluster.requireEachHelm()) {
             try (Namespace namespace = cluster.namespace("kept")) {
-                cluster.helm(SMALL + "\n" + values, "install", "zk", chart, "-n", namespace.name(), "-f", "-");
+                cluster.helm(SMALL + "\n" + pending, "install", "zk", chart, "-n", namespace.name(), "-f", "-");
+                namespace.kubectl("annotate", SET, "arkeeper.io/ignored-values=" + ignored);
                 String before = namespace.field(SET, kept);
                 assertThat(before).contains("\"fsGroup\":1000", "datadir");
 

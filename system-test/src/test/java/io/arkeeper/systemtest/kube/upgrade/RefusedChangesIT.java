@@ -43,12 +43,14 @@ final class RefusedChangesIT {
             formed          | ephemeral=true                 | datadir
             formed          | claimSelector.matchLabels.a=b  | claimSelector of datadir would change|datadir would have other selector
             formed          | appLabel=zookeeper             | Services would select none
+            formed          | image.tag=3.10.0-0.5.0,image.digest= | has members of 0.5.0, expected 0.6.0
             formed          | fullnameOverride=myzk-zookeeper,clientPort=2182 | accepted
             formed          | servers=1                      | accepted
             first pod down  | servers=1                      | 1 voter now|may have the only copies
             no quorum       | serverPort=2999                | serverPort is 2888 and would become 2999
             pods deleted    | serverPort=2999                | serverPort is 2888 and would become 2999
             pods deleted    | servers=1                      | 1 voter now|may have the only copies
+            old image       | checkQuorum=false,checkSelectors=false | myzk-zookeeper has members of 0.5.0, expected 0.6.0
             without token   | servers=1                      | without rbac.create
             domain changed  | clusterDomain=cluster.local    | accepted
             domain changed  | clusterDomain=third.test       | clusterDomain is wrong.test and would become third.test
@@ -88,6 +90,10 @@ final class RefusedChangesIT {
             namespace.kubectl("wait", "--for=jsonpath={.status.hard.pods}=0", "quota/none");
             namespace.deletePods("--all", "--now");
             check("pods deleted", namespace);
+
+            namespace.kubectl(
+                    "set", "image", SET, "zookeeper=arkeeper/zookeeper:3.10.0-0.5.0"); // the quota allows no pod
+            check("old image", namespace);
         }
     }
 
@@ -199,7 +205,7 @@ final class RefusedChangesIT {
         return line.toArray(String[]::new);
     }
 
-    /** A chart that applies another address without asking, as 0.5.0 and GitOps tools do. */
+    /** A chart that applies another address without asking, as GitOps tools do. */
     private Path uncheckedChart() throws IOException {
         Path copy = directory.resolve("zookeeper");
         try (Stream<Path> files = Files.walk(Checkout.chart())) {

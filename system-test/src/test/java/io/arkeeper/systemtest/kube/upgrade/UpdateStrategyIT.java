@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The update strategy under Helm 3's patches and Helm 4's server-side apply.
  *
- * <p>{@code ARKEEPER_TEST_EARLIER_CHART} is described in {@link EarlierVersionsIT}.
+ * <p>{@code ARKEEPER_TEST_EARLIER_CHART} is the last release's chart, from {@code scripts/released COMMIT image}.
  */
 @Tag("cluster")
 final class UpdateStrategyIT {

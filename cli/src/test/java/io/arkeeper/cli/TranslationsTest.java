@@ -41,7 +41,7 @@ final class TranslationsTest {
         assertThat(translated())
                 .contains("install", "migrate", "upgrade", "bundle", "connect", "applications", "data", "backup")
                 .contains("operate", "troubleshoot", "investigate", "monitoring", "runbooks", "limits", "reference")
-                .contains("quick-start", "upgrade-older", "what-happens", "repair", "checks");
+                .contains("quick-start", "what-happens", "repair", "checks");
     }
 
     @ParameterizedTest

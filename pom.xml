@@ -33,11 +33,15 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>25</maven.compiler.release>
-        <!-- The tests of `mvn verify` and `make test`. The profiles "integration" and "long" choose the other tiers. -->
+        <!-- The tests of `mvn verify` and `make test`. The profiles "integration", "long" and "cluster" choose the other tiers. -->
         <test.unit.tags>!integration &amp; !long</test.unit.tags>
         <test.it.classes>**/MainJobST.java</test.it.classes>
         <test.it.tags>any() | none()</test.it.tags>
-        <!-- Tests get no kubeconfig, unless the profile "cluster" is active. -->
+        <!-- These run a second time, with members that request eight CPUs. -->
+        <test.pools.tags>(${test.it.tags}) &amp; pools</test.pools.tags>
+        <!-- `scripts/test` sets it to the folder in which the outcomes of classes are recorded. -->
+        <test.outcomes/>
+        <!-- Tests get no kubeconfig, unless the profile "requested-cluster" is active. -->
         <test.kubeconfig>${project.build.directory}/no-kubeconfig</test.kubeconfig>
         <!-- Nor do they find the user's local ensembles. -->
         <test.state>${project.build.directory}/test-state</test.state>
@@ -420,6 +424,7 @@
                         <groups>${test.unit.tags}</groups>
                         <systemPropertyVariables>
                             <test.reports>${project.build.directory}/surefire-reports</test.reports>
+                            <outcomes.folder>${test.outcomes}</outcomes.folder>
                         </systemPropertyVariables>
                         <forkCount>${test.unit.processes}</forkCount>
                         <jvm>${test.java}</jvm>
@@ -444,6 +449,7 @@
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <systemPropertyVariables>
                             <test.reports>${project.build.directory}/failsafe-reports</test.reports>
+                            <outcomes.folder>${test.outcomes}</outcomes.folder>
                         </systemPropertyVariables>
                         <includes>
                             <include>${test.it.classes}</include>
@@ -488,7 +494,10 @@
                                 <goal>integration-test</goal>
                             </goals>
                             <configuration>
-                                <groups>(${test.it.tags}) &amp; pools</groups>
+                                <groups>${test.pools.tags}</groups>
+                                <systemPropertyVariables>
+                                    <outcomes.variant>with pools</outcomes.variant>
+                                </systemPropertyVariables>
                                 <reportNameSuffix>with-pools</reportNameSuffix>
                                 <forkCount>${test.processes}</forkCount>
                                 <jvm>${test.java}</jvm>
@@ -605,6 +614,7 @@
                 <test.unit.tags>integration &amp; !long</test.unit.tags>
                 <test.it.classes>**/*IT.java, **/*ST.java, !**/MainJobST.java</test.it.classes>
                 <test.it.tags>!long &amp; !cluster</test.it.tags>
+                <test.pools.tags>pools-in-ci &amp; !long</test.pools.tags>
             </properties>
         </profile>
         <profile>
@@ -613,6 +623,16 @@
                 <test.unit.tags>long</test.unit.tags>
                 <test.it.classes>**/*IT.java, **/*ST.java</test.it.classes>
                 <test.it.tags>long &amp; !cluster</test.it.tags>
+                <test.pools.tags>pools</test.pools.tags>
+            </properties>
+        </profile>
+        <profile>
+            <id>cluster</id>
+            <properties>
+                <test.unit.tags>cluster</test.unit.tags>
+                <!-- `scripts/test-cluster` runs RegistryIT after all others. -->
+                <test.it.classes>**/*IT.java, !**/RegistryIT.java</test.it.classes>
+                <test.it.tags>cluster</test.it.tags>
             </properties>
         </profile>
         <profile>
@@ -651,7 +671,7 @@
             </build>
         </profile>
         <profile>
-            <id>cluster</id>
+            <id>requested-cluster</id>
             <activation>
                 <property>
                     <name>env.ARKEEPER_TEST_KUBECONFIG</name>

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZooKeeper fails in the middle of a transaction. */
 @Tag("pools")
+@Tag("pools-in-ci")
 final class ApplyFailureIT {
 
     private static final String METRIC = "arkeeper_apply_failed";

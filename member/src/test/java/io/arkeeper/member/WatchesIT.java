@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The events of transactions that change several znodes, which a member sends together. */
 @Tag("pools")
+@Tag("pools-in-ci")
 final class WatchesIT {
     private static final byte[] EMPTY = {};
 

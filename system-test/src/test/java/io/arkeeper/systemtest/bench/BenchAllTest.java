@@ -53,8 +53,8 @@ final class BenchAllTest {
         String commit =
                 bash("git -C checkout rev-parse --short=8 HEAD").output().strip();
         assertThat(Files.readString(directory.resolve("checkout/docs/measurements.md")))
-                .contains("`make bench-handover`. New handover.\n\nMeasured at commit " + commit + " on ")
-                .contains("`make bench-backup`. New backup.\n\nMeasured at commit " + commit + " on ")
+                .contains("`make bench NAME=handover`. New handover.\n\nMeasured at commit " + commit + " on ")
+                .contains("`make bench NAME=backup`. New backup.\n\nMeasured at commit " + commit + " on ")
                 .doesNotContainPattern("Measured at commit " + commit + ".*\n<!-- /join -->");
     }
 

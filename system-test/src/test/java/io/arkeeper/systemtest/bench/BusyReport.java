@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The results of {@code make bench-busy}.
+ * The results of {@code make bench NAME=busy}.
  *
  * @param ownShare of the machine's processors that the load generator took
  */

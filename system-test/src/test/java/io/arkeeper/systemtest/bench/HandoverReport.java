@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The results of {@code make bench-handover}.
+ * The results of {@code make bench NAME=handover}.
  *
  * @param zooKeeper the version that both run
  */

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** The results of {@code make bench-join}: how long servers take to join and to restart, by the amount of data. */
+/** The results of {@code make bench NAME=join}: how long servers take to join and to restart, by the amount of data. */
 record JoinReport(List<Size> sizes) {
 
     /** The results for one number of znodes. */

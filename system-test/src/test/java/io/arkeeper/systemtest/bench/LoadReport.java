@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The results of {@code make bench-load}.
+ * The results of {@code make bench NAME=load}.
  *
  * @param ownShare of the machine's processors that the load generator took
  */

@@ -41,9 +41,7 @@ final class MeasurementsTest {
                 .putAll(Map.of(
                         "REPORT", page().toString(),
                         "COMMIT", "abc1234",
-                        "HARDWARE", "2 CPUs",
-                        "ARKEEPER_TEST_KUBECONFIG", "/dev/null",
-                        "PATH", directory + ":" + System.getenv("PATH")));
+                        "HARDWARE", "2 CPUs"));
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         return new Run(process.waitFor(), output);
@@ -100,51 +98,6 @@ final class MeasurementsTest {
     }
 
     @Test
-    void whatTheTestsOnAClusterHaveTried_isSummedUp() throws Exception {
-        Files.writeString(page(), "<!-- tested -->\n<!-- /tested -->\n");
-        Path kubectl = Files.writeString(directory.resolve("kubectl"), """
-                #!/bin/sh
-                case "$1" in
-                version) printf 'clientVersion:\\n  gitVersion: v1.30.0\\nserverVersion:\\n  gitVersion: v1.36.2\\n' ;;
-                get) printf 'node/a\\nnode/b\\n' ;;
-                esac
-                """);
-        assertThat(kubectl.toFile().setExecutable(true)).isTrue();
-        report("ChartIT", """
-                <testcase name="a" time="1"/>
-                <testcase name="b" time="1"><system-out>defaults: Helm v4.1.4
-                defaults: Helm v3.17.3
-                </system-out></testcase>
-                <testcase name="c" time="0"><skipped/></testcase>
-                """);
-        report("ScaleIT", "<testcase name=\"d\" time=\"1\"/>\n");
-        report("TlsIT", "<testcase name=\"c\" time=\"0\">\n<skipped/>\n</testcase>\n");
-
-        Run run = bash("scripts/test-cluster --report " + directory);
-
-        assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(Files.readString(page()).replace('\n', ' '))
-                .contains("Kubernetes v1.36.2 with 2 nodes; Helm v3.17.3 and v4.1.4. ")
-                .contains(" lists, 1 passed. Skipped: the commands of the README; ")
-                .contains("; TLS; ")
-                .contains("load balancers (1 of 3 tests); ")
-                .doesNotContain("scaling under load");
-
-        report(
-                "AuthIT",
-                "<testcase name=\"usersLogIn\" time=\"0\">\n<failure/>\n</testcase>\n"
-                        + "more than a pipe holds\n".repeat(50_000));
-        String before = Files.readString(page());
-        assertThat(bash("scripts/test-cluster --report " + directory))
-                .isEqualTo(new Run(1, "error: tests failed, so docs/measurements.md stays as it is:\n  usersLogIn\n"));
-        assertThat(page()).hasContent(before);
-    }
-
-    private void report(String test, String cases) throws IOException {
-        Files.writeString(directory.resolve("TEST-a." + test + ".xml"), "<testsuite>\n" + cases + "</testsuite>\n");
-    }
-
-    @Test
     void thePageHasEachSectionThatAScriptWrites() throws IOException {
         String text = Files.readString(HOME.resolve("docs/measurements.md"));
         try (Stream<Path> scripts = Files.list(HOME.resolve("scripts"))) {
@@ -153,7 +106,7 @@ final class MeasurementsTest {
                     .toList();
 
             assertThat(sections)
-                    .contains("load", "tested")
+                    .contains("load", "suites")
                     .allSatisfy(section -> assertThat(text)
                             .containsPattern("(?s)<!-- " + section + " -->\n## .+\n<!-- /" + section + " -->\n"));
         }
@@ -215,18 +168,6 @@ final class MeasurementsTest {
                 .as(
                         "the sections of docs/measurements.md and the links to them; remove a section that no page needs, with its benchmark")
                 .containsExactlyInAnyOrderElementsOf(links);
-    }
-
-    @Test
-    void testCluster_namesEachTestThatNeedsACluster() throws IOException {
-        assertThat(Pattern.compile("(?m)^(?:subjects=')?(\\w+[IS]T) ")
-                        .matcher(Files.readString(HOME.resolve("scripts/test-cluster")))
-                        .results()
-                        .map(line -> line.group(1) + ".java"))
-                .as("the list in scripts/test-cluster")
-                .containsExactlyInAnyOrderElementsOf(testsThatNeedACluster().stream()
-                        .map(test -> test.getFileName().toString())
-                        .toList());
     }
 
     @Test

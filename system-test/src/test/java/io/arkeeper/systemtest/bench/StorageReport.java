@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The results of {@code make bench-storage}.
+ * The results of {@code make bench NAME=storage}.
  *
  * @param released the version of the previous release
  */

@@ -14,7 +14,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A slow disk needs large batches. {@code make bench-flood} measures the rates. */
+/** A slow disk needs large batches. {@code make bench NAME=flood} measures the rates. */
 final class PipelinedWritesST {
 
     private static final int WRITES = 400;

@@ -57,7 +57,6 @@ final class ClusterRequestTest {
     void aKubeconfigAlone_isRefusedByTheScripts() {
         assertThat(run("../scripts/bench-cluster")).contains("set " + REQUEST);
         assertThat(run("../scripts/bench-reconnects")).contains("set " + REQUEST);
-        assertThat(run("REPORT=- ../scripts/test-cluster --report \"$HOME\"")).contains("set " + REQUEST);
         assertThat(home.resolve("calls")).doesNotExist();
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** {@code make soak MINUTES=60}: runs for the given time, and writes the report. */
-@EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+")
+@EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+", disabledReason = "`make soak` runs it")
 final class LongSoakST {
 
     @Test

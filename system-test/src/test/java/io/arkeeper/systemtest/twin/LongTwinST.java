@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** An hour of drawn cases, or what {@code scripts/twin} asks for. It goes on after a finding. */
-@Tag("long")
+@EnabledIfSystemProperty(named = "twin.report", matches = ".+", disabledReason = "`make twin` runs it")
 final class LongTwinST {
 
     private final List<Result> results = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.util.List;
 /** What the sessions of one kind of application do. Each of them awaits the answer to a request before it sends the next. */
 public interface Load {
 
-    /** The loads of {@code make bench-load}. A load has state, so each ensemble needs its own. */
+    /** The loads of {@code make bench NAME=load}. A load has state, so each ensemble needs its own. */
     static List<Load> all() {
         return List.of(
                 new ReadsAndWrites(3, 70),

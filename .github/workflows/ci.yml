@@ -1,4 +1,4 @@
-# The same targets as .ci/run. This workflow has not run on GitHub yet; scripts/lint only checks it with actionlint.
+# This workflow has not run on GitHub yet; scripts/lint only checks it with actionlint.
 name: CI
 
 on:
@@ -17,8 +17,8 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # Without root, and in a shallow clone.
-  test:
+  # The README promises that these tests need neither root nor the git history.
+  without-root:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
@@ -29,38 +29,10 @@ jobs:
       - run: scripts/fetch-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
       - run: .ci/beside-ensemble make test
 
-  check:
+  # It needs Debian 12, and root for namespaces, mounts and containers.
+  all:
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
-    env:
-      ARKEEPER_TOOLS_REQUIRED: "true" # a missing tool fails the job
-    steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
-        with: {persist-credentials: false}
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
-        with: {distribution: temurin, java-version: "25", cache: maven}
-      - run: scripts/fetch-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
-      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
-        with: {node-version: "26"}
-      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
-        with: {init-shell: none}
-      - run: make build check
-
-  # These need Debian 12, and root for namespaces, mounts and containers.
-  debian:
-    name: ${{ matrix.name }}
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    env:
-      ARKEEPER_TOOLS_REQUIRED: "true" # a missing tool fails the job
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - name: integration
-            command: make test-integration
-          - name: cluster
-            command: make build && ARKEEPER_TOOLS=$(scripts/peers) && export ARKEEPER_TOOLS && .ci/cluster
+    timeout-minutes: 90
     container:
       image: debian:12
       options: --privileged --cgroupns=host --init
@@ -73,7 +45,7 @@ jobs:
           apt-get install -y -qq --no-install-recommends bzip2 ca-certificates curl git make maven openssl procps xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
-        with: {persist-credentials: false, fetch-depth: 0} # the tests of upgrades build earlier releases
+        with: {persist-credentials: false, fetch-depth: 0} # the tests of upgrades build the last release
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with: {distribution: temurin, java-version: "25"}
       - run: scripts/fetch-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
@@ -81,4 +53,4 @@ jobs:
         with: {node-version: "26"}
       - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
         with: {init-shell: none}
-      - run: ${{ matrix.command }}
+      - run: .ci/run

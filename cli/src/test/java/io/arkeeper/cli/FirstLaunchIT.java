@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code ./arkeeper} starts after a build. It ignores failures of these programs, so only their files show one. */
+@Tag("long")
 final class FirstLaunchIT {
 
     private static final Path BUILT = Path.of("..").toAbsolutePath().normalize();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Local members and their supervisor load classes from the open jars of the checkout for as long as they run. This
  * builds the checkout's POMs, with one resource instead of the sources of each module.
  */
+@Tag("long")
 final class RebuildIT {
 
     private static final List<String> MODULES =

@@ -39,6 +39,7 @@ import javax.net.ssl.SSLContext;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ final class CertificateExpiryIT {
     }
 
     @Test
+    @Tag("long")
     void anApplicationIsNamedUntilItConnectsWithANewCertificate() throws Exception {
         try (TestMember member = start(withApplication(settings(0, 1)))) {
             member.awaitReady(DEADLINE);
@@ -90,6 +92,7 @@ final class CertificateExpiryIT {
     }
 
     @Test
+    @Tag("long")
     void aClientIsNamedIfItsIntermediateCertificateEndsFirst() throws Exception {
         TestAuthority team = new TestAuthority("Team", authority, Instant.now().minus(Duration.ofDays(360)), YEAR);
         Issued own = team.issue("app");
@@ -104,6 +107,7 @@ final class CertificateExpiryIT {
     }
 
     @Test
+    @Tag("long")
     void aRefusedClientIsNamedUntilItIsRepaired_butNotWithASelfMadeCertificate() throws Exception {
         try (TestMember member = start(settings(0, 1))) {
             member.awaitReady(DEADLINE);
@@ -144,6 +148,7 @@ final class CertificateExpiryIT {
     }
 
     @Test
+    @Tag("long")
     void membersFormAnEnsembleOnceTheirCertificateBegins() throws Exception {
         secret.put(authority.issue(Instant.now().plusSeconds(6), YEAR, NAMES), authority);
 

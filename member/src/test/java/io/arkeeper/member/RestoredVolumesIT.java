@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +148,7 @@ final class RestoredVolumesIT {
     }
 
     @Test
+    @Tag("long")
     void aCopyStartsOnlyAfterTheStepThatItsMessageNames_andLeavesTheBackupAlone() throws Exception {
         Path backup = root.resolve("backup");
         TestMember original = serving(TestMember.withBackup(withLog(original(0, 1), "test"), backup))
@@ -186,6 +188,7 @@ final class RestoredVolumesIT {
 
     /** The members restart one by one, so that one has the new names while the others still have the old ones. */
     @Test
+    @Tag("long")
     @Timeout(180)
     void volumesFromAnotherClusterDomainStartAfterTheStepThatTheMessageNames() throws Exception {
         serving(original(0, 3), original(1, 3), original(2, 3)).getFirst().create("/before", "kept");
@@ -251,6 +254,7 @@ final class RestoredVolumesIT {
 
     /** The end of an epoch is missing, which only the index shows. */
     @Test
+    @Tag("long")
     @Timeout(180)
     void aCopyThatLacksALogGetsNoVote_andHealsFromTheOthers() throws Exception {
         for (String path : List.of("/first", "/second")) {

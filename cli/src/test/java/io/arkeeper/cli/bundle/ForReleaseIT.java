@@ -6,10 +6,12 @@ import io.arkeeper.bundle.testing.TestArchive;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bundle create --for-release}, with empty packages in place of Debian's. */
+@Tag("long")
 final class ForReleaseIT {
 
     private static final Path MEMBER = Path.of("../member/target/dist").toAbsolutePath();

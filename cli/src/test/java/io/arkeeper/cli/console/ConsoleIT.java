@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.jr.ob.JSON;
@@ -187,6 +188,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void aDeleteListsWhatGoes_andTheMissingZnodeLeadsToItsRestore() throws IOException {
         create("/solr", "");
         create("/solr/state.json", "{\"shards\":2,\"router\":\"compositeId\"}");
@@ -227,6 +229,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void theUndoOfAChangeNamesWhatElseItTakesBack() throws IOException {
         create("/undone", "first");
         zk("set", "/undone", "second");
@@ -240,6 +243,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void theHistoryTakesAPeriod() throws IOException {
         create("/period", "");
         Instant between = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
@@ -263,6 +267,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void anApplicationIsNamedAndHasItsQuota_butNotForAWrongPassword() throws Exception {
         await().atMost(Duration.ofMinutes(1)).until(() -> zk("ls", "/").contains("kafka"));
         asKafka(PASSWORD, "create /kafka/topic");
@@ -311,6 +316,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void aSpikeLeadsToItsClient() throws IOException {
         String flood = "/flood/" + "long".repeat(50);
         create("/flood", "");
@@ -345,6 +351,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void inChinese_dark_andNarrow_eachViewFits_andKeysLeadToIt() throws IOException {
         browser.open(console.view("overview"));
         browser.click("#theme");
@@ -369,6 +376,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void portForwardsThatEndAreOpenedAgain_andAConsoleThatEndsIsNotCalledHealthy() throws IOException {
         FakeCluster first = FakeCluster.withEnsemble();
         AtomicReference<FakeCluster> next = new AtomicReference<>(first);

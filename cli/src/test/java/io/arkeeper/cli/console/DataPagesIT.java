@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,6 +162,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void providersOfDubboCanBeToldApart_andAreShownDecodedOrAsStored() throws IOException {
         open(PROVIDERS);
 
@@ -180,6 +182,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void aLargeFolderIsPagedSortedAndFilteredByTheMember() throws IOException {
         open(BLOCKS);
         assertThat(awaitTexts(NAMES, 200)).doesNotHaveDuplicates();
@@ -197,6 +200,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void theTreeScrollsToTheChosenZnode() {
         open(BLOCKS + "/202612_17453284190654729836_9032816574920183150");
 
@@ -205,6 +209,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void aLockHasItsHolderAndWaitersInOrder_andAClientLeadsToItsOtherNodes() throws IOException {
         open("/locks/catalog");
         assertThat(awaitTexts("#children .badge", 3))
@@ -273,6 +278,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void theSearchFindsDecodedNames() throws IOException {
         browser.open(console.view("data?path=/&text=" + URLEncoder.encode("application=订单", UTF_8)));
 
@@ -282,6 +288,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void whatCouldMisleadIsMarked() {
         open("/odd/bomb");
         browser.awaitText("#znode .notice", "Only the first 4 MiB are unpacked");
@@ -298,6 +305,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void aChangeOfAnotherClientAppearsByItself() throws IOException {
         create("/changing", "before");
         open("/changing");
@@ -354,6 +362,7 @@ final class DataPagesIT {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @MethodSource("lineEnds")
     void eachLineKeepsItsEnd(String text, String keys, String saved) throws IOException {
         String path = "/ends" + (text + keys).hashCode();
@@ -366,6 +375,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void theEditorFindsTextInLinesThatItHasNotDrawn() throws IOException {
         String filler = "key=value\r\n".repeat(400);
         edit("/long", filler + "Port[0]=1\r\n" + filler + "port[0]=2\r\n");
@@ -389,6 +399,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void formattedJsonKeepsEachValue_andOnlyWhatIsTypedIsSaved() throws IOException {
         String json = "{\"id\":12345678901234567890, \"id\":1.0E+2,\"s\":\"\\u00e9\\ud800\\/\\\",{\",\"a\":[{},[7]]}\n";
         edit("/json", json);
@@ -411,6 +422,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void backAndReloadAskBeforeTypedTextIsLost() throws IOException {
         String reloads = "dispatchEvent(new Event('beforeunload', { cancelable: true }))";
         edit("/left", "");
@@ -430,6 +442,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void ctrlSCreatesAChild_andThePageGoesThereWithoutAQuestion() {
         open("/odd");
         browser.click("#create");
@@ -458,6 +471,7 @@ final class DataPagesIT {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
             /odd/ttl             | TTL of 86,400,000 ms | ''
             /odd/container       | container            | empty
@@ -472,6 +486,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void theTreeMarksAZnodeOfALaterPage() throws IOException {
         for (String number : List.of("290", "449")) {
             open(BLOCKS + "/202612_17453284190654729836_9032816574920183" + number);
@@ -486,6 +501,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void namesInTheTreeUseItsWidth_onOneLine() throws IOException {
         String services = "#tree a[title^='com.example']";
         open("/dubbo");
@@ -501,6 +517,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void aSearchFromAHitCoversThePathOfTheFirstSearch() {
         browser.open(console.view("data?path=/solr&text=synonyms"));
         browser.click("#matches td a.path");
@@ -512,6 +529,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void aNewAclEntryHasASchemeThatEachEnsembleKnows() throws IOException {
         create("/schemes", "");
         open("/schemes");
@@ -525,6 +543,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void errorsKeepTheirNames_andAreChineseOnTheChinesePages() throws Throwable {
         String name = "a`b`  $& does not exist";
         create("/" + name, "");
@@ -556,6 +575,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void findingsAreChinese_andTheEnglishSentenceFollows() throws Throwable {
         inChinese(() -> {
             browser.open(console.view("overview"));
@@ -566,6 +586,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void anExportHasTheNameOfItsPath() throws Throwable {
         create("/配置", "");
         browser.downloadTo(state);
@@ -579,6 +600,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void theEditorWarnsOfInvalidJson_asksBeforeItDiscards_andSavesNothingUntyped() throws IOException {
         open("/solr/configs/books/solrconfig.json");
         browser.click("#edit");
@@ -600,6 +622,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void anAclIsEdited_andADigestThatStaysKeepsItsHash() throws IOException {
         create("/guarded", "");
         open("/guarded");
@@ -624,6 +647,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void aDeletionMarksEphemeralNodes_andListsAgainAfterAChange() throws IOException {
         open("/kafka/brokers/ids");
         browser.click("#delete");
@@ -681,6 +705,7 @@ final class DataPagesIT {
     }
 
     @Test
+    @Tag("long")
     void inChinese_andInAnotherZone() throws IOException {
         browser.inZone("Asia/Shanghai");
         open("/locks/invoices");

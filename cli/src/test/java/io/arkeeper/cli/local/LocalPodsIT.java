@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,7 @@ final class LocalPodsIT {
     }
 
     @Test
+    @Tag("long")
     void allPodsShareOneRecordOutsideTheirVolumes() throws IOException {
         startAndAwait();
 
@@ -112,6 +114,7 @@ final class LocalPodsIT {
     }
 
     @Test
+    @Tag("long")
     void aSignalFromElsewhereIsADeletionToo() throws IOException {
         startAndAwait();
         ProcessId before = status(FIRST).process().orElseThrow();
@@ -138,6 +141,7 @@ final class LocalPodsIT {
     }
 
     @Test
+    @Tag("long")
     void aPausedPodIsNotReadyAndComesBack() throws Exception {
         startAndAwait();
 
@@ -148,6 +152,7 @@ final class LocalPodsIT {
     }
 
     @Test
+    @Tag("long")
     void aSickPodIsTerminatedAndStartedAgain() throws IOException {
         startAndAwait();
 
@@ -158,6 +163,7 @@ final class LocalPodsIT {
     }
 
     @Test
+    @Tag("long")
     void aStubbornPodIsKilledWhenItsGracePeriodIsOver() throws IOException {
         startAndAwait("behaviour=stubborn", "servers=1");
 
@@ -170,6 +176,7 @@ final class LocalPodsIT {
     }
 
     @Test
+    @Tag("long")
     void theLastSentenceOfAPodThatCannotRunIsKept() throws IOException {
         start("behaviour=foreign-disk", "servers=1");
         await("back-off", FIRST, pod -> pod.state() == PodState.BACK_OFF);
@@ -181,6 +188,7 @@ final class LocalPodsIT {
     }
 
     @Test
+    @Tag("long")
     void withoutNamesNoMemberIsFound() throws IOException {
         startAndAwait();
 
@@ -193,6 +201,7 @@ final class LocalPodsIT {
     }
 
     @Test
+    @Tag("long")
     void aTimeoutNamesWhatWasWaitedFor() throws IOException {
         start("servers=1");
 

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ final class EarlierClaimsIT {
     }
 
     @Test
+    @Tag("long")
     void itWaitsThroughAFailureOfTheApiServer_untilTheClaimIsDeleted() throws Exception {
         try (MemberProcess member = start(BY_NAME)) {
             decision(member);
@@ -114,6 +116,7 @@ final class EarlierClaimsIT {
     }
 
     @Test
+    @Tag("long")
     void claimsOfAnotherName_areFoundByTheLabelsOfTheRelease() throws Exception {
         objects.clear();
         objects.put(CLAIMS + "?labelSelector=app.kubernetes.io/component=zookeeper", """
@@ -134,6 +137,7 @@ final class EarlierClaimsIT {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(ints = {403, 503})
     void aMemberThatCannotReadClaims_formsAnEnsemble(int answer) throws Exception {
         status = answer;
@@ -159,6 +163,7 @@ final class EarlierClaimsIT {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatAdopts_neverLooks() throws Exception {
         try (MemberProcess member = start(Map.of(FILE, "claim=data-zk-0\n", "adopt", "true"))) {
             await().atMost(DEADLINE).until(member::log, log -> log.contains("waits for 'arkeeper adopt'"));

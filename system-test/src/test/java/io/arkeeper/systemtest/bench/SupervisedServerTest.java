@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 final class SupervisedServerTest {
 
     private static final String UNUSED_ADDRESS = "127.0.215.99";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/repair.md that reset a sequence counter, and a lock at its end, against a local ensemble. */
+@Tag("long")
 final class SequenceCountersPageST {
 
     private static final List<String> BLOCKS =

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * or reconnects, or the events of the connection itself.
  */
 @Tag("pools")
+@Tag("pools-in-ci")
 final class DifferentialST {
 
     private static final String PLAIN_SUBNET = "127.0.214.";

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ final class DeletedFilesST {
     private Path root;
 
     @Test
+    @Tag("long")
     void followersWithoutLogsElectALeader_althoughAProposalWasInFlight() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
             String leader = ensemble.leader();
@@ -100,6 +102,7 @@ final class DeletedFilesST {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatIsStoppedAtOnceWritesASnapshotFirst() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
             String pod = ensemble.pod(0);
@@ -115,6 +118,7 @@ final class DeletedFilesST {
     }
 
     @Test
+    @Tag("long")
     void aMemberWhoseWritesFailKeepsItsTreeUntilItCanSaveIt() throws Exception {
         FailingDisk disk = FailingDisk.compiledIn(root.resolve("disk"));
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, disk.values())) {
@@ -175,6 +179,7 @@ final class DeletedFilesST {
     }
 
     @Test
+    @Tag("long")
     void aMemberSavesItsTreeAlthoughItsNextLogCouldNotBegin() throws Exception {
         FailingDisk disk = FailingDisk.compiledIn(root.resolve("disk"));
         try (TestEnsemble ensemble =
@@ -207,6 +212,7 @@ final class DeletedFilesST {
     }
 
     @Test
+    @Tag("long")
     void aMemberStartsAgainAfterItsLogVolumeWasEmptied_andAfterItsNotesWereDeleted() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, "txnLog: {storage: 1Gi}")) {
             String pod = ensemble.pod(0);
@@ -232,6 +238,7 @@ final class DeletedFilesST {
     }
 
     @Test
+    @Tag("long")
     void aMemberStartsAgainAfterItsMyidWasDeleted() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
             String pod = ensemble.pod(0);
@@ -245,6 +252,7 @@ final class DeletedFilesST {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"", "txnLog: {storage: 1Gi}"})
     void aMemberKeepsItsDataAndItsEnsembleAfterItsVolumesWereEmptied(String values) throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, values)) {
@@ -272,6 +280,7 @@ final class DeletedFilesST {
     }
 
     @Test
+    @Tag("long")
     void aMemberStartsAgainAfterItsLogsWereCompressed() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
             String pod = ensemble.pod(0);

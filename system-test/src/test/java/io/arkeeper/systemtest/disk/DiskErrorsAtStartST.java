@@ -36,6 +36,7 @@ final class DiskErrorsAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aMemberEndsIfItsVolumeFailsDuringTheLoad_andServesOnceItWorks() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, disk.values())) {
             String pod = ensemble.pod(0);
@@ -86,6 +87,7 @@ final class DiskErrorsAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aReadErrorThatStaysAtOnePlaceIsDamage() throws Exception {
         String values =
                 "extraEnv: [{name: LD_PRELOAD, value: ':%s'}, {name: JDK_JAVA_OPTIONS, value: -Darkeeper.readErrorSeconds=2}]"
@@ -111,6 +113,7 @@ final class DiskErrorsAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatWaitsReportsWhatItsFilesHoldNow_andStartsOnceTheyAllowIt() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
             String pod = ensemble.pod(0);
@@ -135,6 +138,7 @@ final class DiskErrorsAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aMemberKeepsFilesThatAreSoundAgainWhenItIsAboutToMoveThem() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3, disk.values())) {
             String pod = ensemble.pod(0);
@@ -162,6 +166,7 @@ final class DiskErrorsAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aMemberWhoseLogIsCopiedBackWaitsForItsRestart() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1)) {
             String pod = ensemble.pod(0);
@@ -231,6 +236,7 @@ final class DiskErrorsAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatWaitsForAReadErrorCanBeStopped() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, disk.values())) {
             String pod = ensemble.pod(0);

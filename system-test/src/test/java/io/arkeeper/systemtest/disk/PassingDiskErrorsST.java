@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ final class PassingDiskErrorsST {
     }
 
     @Test
+    @Tag("long")
     void aRepairWhoseSnapshotFailsKeepsTheMemberAndItsFiles_andCountsOnceWhenItSucceeds() throws Exception {
         start(120);
         Path log = files.listLogs().getLast().file();
@@ -91,6 +93,7 @@ final class PassingDiskErrorsST {
     }
 
     @Test
+    @Tag("long")
     void aBlockThatStaysUnreadableTakesOneRepair() throws Exception {
         start(2);
         Path log = files.listLogs().getLast().file();

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ final class DifferingTreesST {
 
     /** It may have acknowledged writes that only its tree could apply. */
     @Test
+    @Tag("long")
     void aMemberThatHasLedSinceAllAgreedKeepsItsData() throws Exception {
         try (TestEnsemble ensemble = agreeing()) {
             String former = ensemble.leader();
@@ -69,6 +71,7 @@ final class DifferingTreesST {
 
     /** The majority is wrong here: one of its members only repeats the other. */
     @Test
+    @Tag("long")
     void aMajorityWithAFullCopyOverrulesNobody() throws Exception {
         try (TestEnsemble ensemble = agreeing()) {
             String wrong = ensemble.pod(2); // among equal logs, the highest id wins

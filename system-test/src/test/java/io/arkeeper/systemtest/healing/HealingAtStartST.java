@@ -100,6 +100,7 @@ final class HealingAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aCopyWithAUsersFileIsNeverDeleted() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3, SMALL_COPIES + "healing: {repairsPerWeek: 9}")) {
             String pod = ensemble.anyFollower();
@@ -120,6 +121,7 @@ final class HealingAtStartST {
     }
 
     @Test
+    @Tag("long")
     void anAcceptedEpochThatIsTooLateDoesNotLockAMemberOutForEver() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
             String pod = ensemble.anyFollower();
@@ -133,6 +135,7 @@ final class HealingAtStartST {
     }
 
     @Test
+    @Tag("long")
     void aLoweredLimitIsNoDamage() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
             try (ZooKeeper client = TestEnsemble.connect(ensemble.clients())) {

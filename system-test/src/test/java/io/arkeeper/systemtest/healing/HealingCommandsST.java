@@ -33,6 +33,7 @@ final class HealingCommandsST {
     private Path root;
 
     @Test
+    @Tag("long")
     void doctorNamesTheGroups_andItsAdviceShowsTheDifferenceAndEndsIt() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             MemberReport former = stoppedWithValue(shell).leader();
@@ -159,6 +160,7 @@ final class HealingCommandsST {
     }
 
     @Test
+    @Tag("long")
     void withoutASoundMajorityDoctorSaysWhatEachVolumeHolds() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             shell.run(UP + 300);

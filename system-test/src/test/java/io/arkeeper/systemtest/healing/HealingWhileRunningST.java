@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ final class HealingWhileRunningST {
     }
 
     @Test
+    @Tag("long")
     void allMembersRepairTheirLogsDuringWrites_andStartAgainTogether() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3, OFTEN)) {
             AtomicInteger written = new AtomicInteger();
@@ -116,6 +118,7 @@ final class HealingWhileRunningST {
     }
 
     @Test
+    @Tag("long")
     void damagedLogsThatHideEachOtherTakeOneRepair_andAStrayFileNone() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, OFTEN)) {
             String pod = ensemble.pod(0);
@@ -153,6 +156,7 @@ final class HealingWhileRunningST {
     }
 
     @Test
+    @Tag("long")
     void damageBehindAStrayFileIsRepairedOnceThatFileIsGone_andNotAtTheNextCheck() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, "healing: {checkSeconds: 30}")) {
             String pod = ensemble.pod(0);
@@ -188,6 +192,7 @@ final class HealingWhileRunningST {
 
     /** The leader keeps only the last 500 transactions in its memory, and reads earlier ones from its log. */
     @Test
+    @Tag("long")
     void aLeaderSendsNoLogAcrossDamage_alsoWithoutHealing() throws Exception {
         String values =
                 "healing: {enabled: false, checkSeconds: 1}\nextraEnv: [{name: SERVER_JVMFLAGS, value: -Dzookeeper.snapshotSizeFactor=100000}]";

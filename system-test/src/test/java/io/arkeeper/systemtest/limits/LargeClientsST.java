@@ -108,6 +108,7 @@ final class LargeClientsST {
         }
 
         @Test
+        @Tag("long")
         void aRequestThatWaitsLongerThanTheSessionTimeoutCostsNoConnection() throws Exception {
             start(1, "limits: {largeRequestBytes: 1048575}", QuickMember.DISTRIBUTION);
             waitBehindASlowWrite(ensemble.clients());
@@ -284,6 +285,7 @@ final class LargeClientsST {
         }
 
         @Test
+        @Tag("long")
         void fiftyLeadersThatWrite200KbAtOnceKeepTheirLeadership() throws Exception {
             writeAtOnce(start().getFirst());
         }

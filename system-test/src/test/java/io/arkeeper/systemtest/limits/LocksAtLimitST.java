@@ -115,6 +115,7 @@ final class LocksAtLimitST {
     }
 
     @Test
+    @Tag("long")
     void oneClientLeadsBy256Latches() throws Exception {
         try (CuratorFramework client = ensemble.client()) {
             List<LeaderLatch> latches = new ArrayList<>();

@@ -51,6 +51,7 @@ final class ScalingST {
     }
 
     @Test
+    @Tag("long")
     void threeBecomeFive() throws Exception {
         underWrites(3);
 
@@ -71,6 +72,7 @@ final class ScalingST {
     }
 
     @Test
+    @Tag("long")
     void threeBecomeOneAndThreeAgainOnTheOldDisks() throws Exception {
         underWrites(3);
 

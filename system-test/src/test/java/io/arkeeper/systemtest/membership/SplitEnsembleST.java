@@ -54,6 +54,7 @@ final class SplitEnsembleST {
     }
 
     @Test
+    @Tag("long")
     void afterKubectlScaleTheFirstMemberJoinsWithAnEmptyVolume() throws Exception {
         try (StatefulSetApi api = new StatefulSetApi(root, 1);
                 TestEnsemble ensemble = startOneMember(root, api)) {
@@ -115,6 +116,7 @@ final class SplitEnsembleST {
     }
 
     @Test
+    @Tag("long")
     void aVolumeFromBeforeAScaleUpTakesTheNewerConfigurationAtItsStart() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, 3)) {
             ZnodeDump written = copyTheFirstVolumeAndScaleUp(ensemble);
@@ -131,6 +133,7 @@ final class SplitEnsembleST {
 
     /** It uses an epoch again while it leads alone, so its zxids do not show that its writes are not those of the others. */
     @Test
+    @Tag("long")
     void aVolumeFromBeforeAScaleUpTakesTheNewerConfigurationWhileItLeads() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 1, 3)) {
             ZnodeDump written = copyTheFirstVolumeAndScaleUp(ensemble);

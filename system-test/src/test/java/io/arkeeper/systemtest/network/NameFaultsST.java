@@ -101,6 +101,7 @@ final class NameFaultsST {
     }
 
     @Test
+    @Tag("long")
     void withoutNamesWhileRunningWritesGoOnAndARestartedMemberReturnsWithThem() throws Exception {
         ensemble.pods().start();
         ensemble.awaitReady();
@@ -141,6 +142,7 @@ final class NameFaultsST {
      * elections.
      */
     @Test
+    @Tag("long")
     void theLeaderDiesWhileTheNameServerIsSilentAndTheOthersElectAnother() throws Exception {
         loseLeaderDuring(() -> SilentNames.of(root));
     }

@@ -98,6 +98,7 @@ final class PowerCutST {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"EXT4, EMPTY_FIRST_SNAPSHOT", "XFS, FIRST_ELECTION"})
     void duringTheForming(FileSystem type, Forming moment) throws Exception {
         install(type, 3);
@@ -143,6 +144,7 @@ final class PowerCutST {
 
     /** The last writes may be lost then, as in plain ZooKeeper. The member syncs each new log, so it must sync the one before. */
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"snapCount: 100", "txnLogSizeLimitInKb: 16"})
     void soonAfterANewLog_withoutForceSync(String newLogs) throws Exception {
         startWithWrites(FileSystem.EXT4, 1, "extraConfig: {forceSync: 'no', preAllocSize: 8, %s}".formatted(newLogs));
@@ -157,6 +159,7 @@ final class PowerCutST {
 
     /** A sync of the log then commits nothing of the snapshots' volume. */
     @ParameterizedTest
+    @Tag("long")
     @CsvSource("XFS")
     void afterSnapshotsAndAPurge_withTheLogOnItsOwnVolume(FileSystem type) throws Exception {
         startWithWrites(type, 1, FREQUENT_SNAPSHOTS, LOG_VOLUME);
@@ -207,6 +210,7 @@ final class PowerCutST {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @EnumSource
     void duringAPurge(FileSystem type) throws Exception {
         startWithWrites(type, 1, FREQUENT_SNAPSHOTS);
@@ -219,6 +223,7 @@ final class PowerCutST {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({
         "EXT4, OLD_DATA, COPY_HALF_WRITTEN",
         "XFS, OLD_DATA, AFTER_CURRENT_EPOCH",

@@ -168,6 +168,7 @@ final class OneHolderST {
     }
 
     @Test
+    @Tag("long")
     void whenAFollowersDiskHangsUnderHeavyWrites_andItSaysSo() throws Exception {
         start("{tickTimeMs: 1000}");
         LockHolders holders = holders(follower, leader, List.of(2, 4, 8));

@@ -8,6 +8,7 @@ import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ final class ProcessFaultsST {
     }
 
     @Test
+    @Tag("long")
     void aFollowerIsKilled() throws Exception {
         String leader = ensemble.leader();
 
@@ -77,6 +79,7 @@ final class ProcessFaultsST {
     }
 
     @Test
+    @Tag("long")
     void theLeaderHangsForLongerThanSyncTicksAndComesBack() throws Exception {
         String leader = ensemble.leader();
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -46,6 +47,7 @@ final class TwinST {
 
     /** Only what a kill causes at any speed of the machine. */
     @Test
+    @Tag("long")
     void aScenario_showsWhatApplicationsSee(@TempDir Path logs) throws Exception {
         try (ScenarioRuns runs = twins.scenarios(logs)) {
             ScenarioRun run = runs.run(Scenario.LEADER_KILLED, 1, Duration.ZERO);

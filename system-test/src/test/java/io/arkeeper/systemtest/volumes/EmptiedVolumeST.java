@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ final class EmptiedVolumeST {
 
     /** Without the index, only the note on the data volume shows that there was a log. */
     @Test
+    @Tag("long")
     void aSingleMemberWaitsForRecover() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             String values = " --set heap=128M,servers=1,txnLog.storage=1Gi";

@@ -27,6 +27,7 @@ final class IntactVolumesST {
 
     /** No client writes in the later terms, so the record's epoch is above that of each transaction. */
     @Test
+    @Tag("long")
     void twoMembersServeAfterTheLossOfAnIdleLeader_andAfterTheirRestart() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
             Children.create(ensemble.clients(), WRITTEN, 10);
@@ -69,6 +70,7 @@ final class IntactVolumesST {
     }
 
     @Test
+    @Tag("long")
     void oneMemberThatHasReachedTheRecordIsEnough() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3)) {
             String leader = ensemble.leader();

@@ -75,6 +75,7 @@ final class OldVolumesST {
 
     /** Neither stale volume knows the epoch of the writes, so a leader of these two would use it again. */
     @Test
+    @Tag("long")
     void twoStaleMembersThatMissedAnElectionWaitForTheIntactOne() throws Exception {
         copyOneVolumeAndStopTheLaggingMember();
         ensemble.stop(intact);

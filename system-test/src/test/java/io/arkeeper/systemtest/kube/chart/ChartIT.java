@@ -94,6 +94,7 @@ final class ChartIT {
     }
 
     @Test
+    @Tag("alone") // it takes fixed node ports, and its priority can preempt other pods
     void everyValueChanged_serves() {
         try (Namespace namespace = cluster.namespace("everything")) {
             String priority = namespace.name();
@@ -387,6 +388,7 @@ final class ChartIT {
 
     /** Removes the default from the StorageClasses for a moment, so it needs a cluster without other users. */
     @Test
+    @Tag("alone") // it removes the default StorageClass
     void withoutADefaultStorageClass_aClassByNameWorks_andOthersWaitForOne() {
         if (Cluster.variable("ARKEEPER_TEST_CHANGES_CLUSTER").isEmpty()) {
             throw Cluster.skip("ARKEEPER_TEST_CHANGES_CLUSTER is not set, and this test changes a StorageClass");
@@ -517,6 +519,7 @@ final class ChartIT {
 
     /** Uses the operator's definitions if it is installed, otherwise definitions that accept everything. */
     @Test
+    @Tag("alone") // it creates and deletes CRDs
     void monitorsAreWhatThePrometheusOperatorKnows() {
         boolean isThere = cluster.tryKubectl("get", "crd", "podmonitors.monitoring.coreos.com")
                         .exitCode()

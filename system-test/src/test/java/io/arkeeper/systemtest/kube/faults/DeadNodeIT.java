@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A node that is cut off while a client writes. Needs the same variables as {@link FaultsIT}, and three nodes. */
 @Tag("cluster")
+@Tag("alone") // it stops nodes
 final class DeadNodeIT {
     private static final String RELEASE = "dead";
     private static final String SET = RELEASE + "-zookeeper";

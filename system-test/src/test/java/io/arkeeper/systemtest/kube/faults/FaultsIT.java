@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * </ul>
  */
 @Tag("cluster")
+@Tag("alone") // it stops and drains nodes
 final class FaultsIT {
 
     /** A unique name, because a drain selects pods by labels in all namespaces. */

@@ -94,6 +94,7 @@ final class RecordIT {
     }
 
     @Test
+    @Tag("alone") // it silences the API server
     void withoutTheApiServer_aLostLeaderIsReplaced_andServesAgainAfterItsRestart() {
         Cluster cluster = Cluster.require();
         String down = program("API_DOWN");

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code ARKEEPER_TEST_SOAK_SEED} and {@code ARKEEPER_TEST_SOAK_FAULTS} choose another or a longer run.
  */
 @Tag("cluster")
+@Tag("alone") // its clients need the processors
 final class SoakIT {
 
     private static final String RELEASE = "soak";

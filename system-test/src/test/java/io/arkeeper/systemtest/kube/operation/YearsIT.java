@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * allows.
  */
 @Tag("cluster")
+@Tag("alone") // it cordons a node, and certificates end within a minute
 final class YearsIT {
 
     private static final ManualPage BACKUP = ManualPage.of("backup.md");

@@ -37,6 +37,7 @@ final class ScaleIT {
     }
 
     @Test
+    @Tag("alone") // seven members and a load need the processors
     void upAndDownUnderLoad_nothingIsLostAndNoRemainingMemberRestarts() throws Exception {
         try (Namespace namespace = cluster.namespace("scale")) {
             namespace.install(RELEASE, SMALL, "antiAffinity: soft");

@@ -14,7 +14,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -47,7 +46,13 @@ public final class OutcomeLog implements TestExecutionListener {
 
     @Override
     public synchronized void executionStarted(TestIdentifier test) {
-        if (step.isEmpty() || !classOf(test).equals(Optional.of(test))) {
+        if (classOf(test).equals(test) && test.getParentId().isPresent()) {
+            begin(test);
+        }
+    }
+
+    private void begin(TestIdentifier test) {
+        if (step.isEmpty()) {
             return;
         }
         List<String> methods = plan().getDescendants(test).stream()
@@ -72,7 +77,12 @@ public final class OutcomeLog implements TestExecutionListener {
     @Override
     public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
         switch (result.getStatus()) {
-            case FAILED -> add(test, Kind.FAILED, "");
+            case FAILED -> {
+                if (test.getParentId().isEmpty()) {
+                    begin(test); // the engine itself has failed, perhaps before any class
+                }
+                add(test, Kind.FAILED, "");
+            }
             case ABORTED ->
                 add(
                         test,
@@ -88,10 +98,9 @@ public final class OutcomeLog implements TestExecutionListener {
     }
 
     private void add(TestIdentifier test, Kind kind, String reason) {
-        classOf(test)
-                .map(classes::get)
-                .ifPresent(begun ->
-                        begun.run().outcomes().add(new Outcome(kind, test.getUniqueId(), name(test), reason.strip())));
+        if (classes.get(classOf(test)) instanceof Begun begun) {
+            begun.run().outcomes().add(new Outcome(kind, test.getUniqueId(), name(test), reason.strip()));
+        }
     }
 
     private void end(TestIdentifier test) {
@@ -102,17 +111,16 @@ public final class OutcomeLog implements TestExecutionListener {
         }
     }
 
-    /** The outermost class. Empty for the engine. */
-    private Optional<TestIdentifier> classOf(TestIdentifier test) {
+    /** The outermost class; for the engine, the engine. */
+    private TestIdentifier classOf(TestIdentifier test) {
         return upFrom(test)
-                .filter(each -> each.getSource().orElse(null) instanceof ClassSource)
-                .reduce((_, outer) -> outer);
+                .filter(each -> each.getParentId().isPresent())
+                .reduce((_, outer) -> outer)
+                .orElse(test);
     }
 
     private String name(TestIdentifier test) {
-        ClassSource type =
-                (ClassSource) classOf(test).flatMap(TestIdentifier::getSource).orElseThrow();
-        return type.getJavaClass().getSimpleName()
+        return classOf(test).getLegacyReportingName().replaceFirst(".*[.$]", "")
                 + upFrom(test)
                         .flatMap(each -> each.getSource().stream())
                         .filter(MethodSource.class::isInstance)

@@ -20,6 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Maven ignores failed tests for {@code scripts/test}, so the summary decides. */
 final class SummaryTest {
@@ -61,6 +65,19 @@ final class SummaryTest {
         run(step(), KILLED, Shaky.class);
 
         assertFails("", "Shaky did not end");
+    }
+
+    @Test
+    void aFailureOfJUnitItselfFails() throws IOException {
+        run(step(), SOUND, Steady.class);
+        OutcomeLog log = new OutcomeLog(Optional.of(new CurrentStep(step(), "")));
+        TestPlan plan = LauncherFactory.create()
+                .discover(LauncherDiscoveryRequestBuilder.request().build());
+        log.testPlanExecutionStarted(plan);
+
+        plan.getRoots().forEach(engine -> log.executionFinished(engine, TestExecutionResult.failed(null)));
+
+        assertFails("", "error: JUnit Jupiter failed");
     }
 
     @Test

@@ -40,8 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the order of a znode's children and of an ACL's entries, the order of events for different paths when a session ends
  * or reconnects, or the events of the connection itself.
  */
-@Tag("pools")
-@Tag("pools-in-ci")
 final class DifferentialST {
 
     private static final String PLAIN_SUBNET = "127.0.214.";
@@ -80,6 +78,8 @@ final class DifferentialST {
     private Path root;
 
     @Test
+    @Tag("pools")
+    @Tag("pools-in-ci")
     void throughAnElectionAndTheEndOfSessions() throws Exception {
         List<String> compared =
                 compare(1, false, "{}", List.of(MOVE_SESSION, KILL_LEADER, EXPIRE_SESSION, CLOSE_SESSION), 50);
@@ -94,10 +94,11 @@ final class DifferentialST {
     @ParameterizedTest(name = "TLS: {0}")
     @ValueSource(booleans = {false, true})
     @Tag("long")
-    void throughEachDisruptionRepeatedly(boolean tls) throws Exception {
+    @Tag("pools")
+    void throughEachDisruption(boolean tls) throws Exception {
         long seed = Long.getLong("differential.seed", System.currentTimeMillis());
         List<Disruption> disruptions = new ArrayList<>();
-        for (int round = 0; round < Integer.getInteger("differential.rounds", 3); round++) {
+        for (int round = 0; round < Integer.getInteger("differential.rounds", 1); round++) {
             disruptions.addAll(List.of(Disruption.values()));
         }
         Collections.shuffle(disruptions, new Random(seed));

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Turns a pod of the manifest into a process of this machine: volumes become directories, mount paths are replaced by
  * them, and the container's environment is the process' whole environment.
  */
-record LocalKubelet(
+public record LocalKubelet(
         RenderedRelease release,
         MemberDistribution distribution,
         InstanceDirectory directory,
@@ -37,6 +37,11 @@ record LocalKubelet(
 
     @Override
     public Process launch(String pod, boolean newPod) throws IOException {
+        return command(pod, newPod).start();
+    }
+
+    /** Prepares the pod's volumes. Each start of the result is then a restart of its container. */
+    public ProcessBuilder command(String pod, boolean newPod) throws IOException {
         Mounts mounts = prepareVolumes(pod, newPod);
         List<String> flags = new ArrayList<>();
         flags.add("-Djdk.net.hosts.file=" + directory.hosts());
@@ -51,17 +56,23 @@ record LocalKubelet(
                 .redirectInput(new File("/dev/null"));
         builder.environment().clear(); // a pod does not see the user's exported variables
         builder.environment().putAll(environment(pod, mounts));
-        return builder.start();
+        return builder;
     }
 
     /** The directory that holds the pod's own volume. */
     Path data(String pod) {
+        return claims(pod).stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(pod + " has no claim template"));
+    }
+
+    /** The directories of the pod's claims, that of the data first. */
+    public List<Path> claims(String pod) {
         return release.template(pod).volumes().values().stream()
                 .filter(VolumeSource.OwnClaim.class::isInstance)
                 .map(VolumeSource.OwnClaim.class::cast)
                 .map(claim -> directory.claim(claim.template(), pod))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(pod + " has no claim template"));
+                .toList();
     }
 
     private Mounts prepareVolumes(String pod, boolean newPod) throws IOException {
@@ -78,10 +89,8 @@ record LocalKubelet(
 
     /** Creates the missing volumes of a pod's claims. Later starts require that they exist. */
     void provision(String pod) throws IOException {
-        for (VolumeSource source : release.template(pod).volumes().values()) {
-            if (source instanceof VolumeSource.OwnClaim(String claim)) {
-                Files.createDirectories(directory.claim(claim, pod));
-            }
+        for (Path claim : claims(pod)) {
+            Files.createDirectories(claim);
         }
     }
 

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 public record Commands(Path home, Path work, int most, String heap, List<String> settings) {
 
-    Commands(Path home, Path work, int most, String heap) {
+    public Commands(Path home, Path work, int most, String heap) {
         this(home, work, most, heap, List.of());
     }
 
@@ -124,7 +124,7 @@ public record Commands(Path home, Path work, int most, String heap, List<String>
     }
 
     /** Sets the wanted number of members, which running members read too. */
-    public void wantServers(int servers) throws IOException {
+    void wantServers(int servers) throws IOException {
         for (int ordinal = 0; ordinal < most; ordinal++) {
             Path directory = Files.createDirectories(work.resolve("m" + ordinal));
             Path next = Files.writeString(directory.resolve("next"), "servers=%d\n".formatted(servers));
@@ -139,13 +139,7 @@ public record Commands(Path home, Path work, int most, String heap, List<String>
 
     /** The same with more in its environment. */
     ProcessBuilder member(int subnet, int ordinal, Map<String, String> more, String... options) throws IOException {
-        return member(addresses(subnet), ordinal, more, options);
-    }
-
-    /** The same in any network. */
-    public ProcessBuilder member(
-            IntFunction<String> addresses, int ordinal, Map<String, String> more, String... options)
-            throws IOException {
+        IntFunction<String> addresses = addresses(subnet);
         Path directory = Files.createDirectories(work.resolve("m" + ordinal));
         Files.writeString(
                 directory.resolve("hosts"),
@@ -174,7 +168,7 @@ public record Commands(Path home, Path work, int most, String heap, List<String>
         return builder;
     }
 
-    public Path volumeOfMember(int ordinal) {
+    Path volumeOfMember(int ordinal) {
         return work.resolve("m" + ordinal).resolve("data");
     }
 

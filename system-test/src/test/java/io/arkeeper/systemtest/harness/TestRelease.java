@@ -71,14 +71,18 @@ public record TestRelease(
 
     /** The manifest that Helm renders, with the Secrets. */
     public String manifest() {
-        Path chart = Checkout.chart();
+        return manifest(Checkout.chart());
+    }
+
+    /** The same from another chart. */
+    public String manifest(Path chart) {
         return new ChartRenderer(chart, Optional.empty()).render(NAME, namespace, new ChartValues(values))
                 + secrets.entrySet().stream()
                         .map(secret -> secret(secret.getKey(), secret.getValue()))
                         .collect(Collectors.joining());
     }
 
-    RenderedRelease read(String manifest) {
+    public RenderedRelease read(String manifest) {
         return ReleaseReader.read(NAME, namespace, manifest);
     }
 

@@ -14,9 +14,10 @@ import java.util.Map;
  * What one side keeps from case to case: its places in the network, and the libraries that its servers preload.
  *
  * @param home the member's distribution, which also has the jars of plain ZooKeeper
+ * @param chart of the same commit
  */
 record Equipment(
-        Kind kind, Path home, NamespaceNetwork network, FailingDisk disk, Breakpoints breakpoints, SlowFsync fsync) {
+        Kind kind, Path home, Path chart, NamespaceNetwork network, FailingDisk disk, Breakpoints breakpoints, SlowFsync fsync) {
 
     enum Kind {
         MEMBERS,
@@ -25,11 +26,12 @@ record Equipment(
 
     static final int PLACES = 2 * Role.values().length;
 
-    static Equipment of(Kind kind, Path home, NamespaceNetwork network, Path work) throws IOException {
+    static Equipment of(Kind kind, Path home, Path chart, NamespaceNetwork network, Path work) throws IOException {
         Path own = Files.createDirectories(work.resolve(kind.name()));
         return new Equipment(
                 kind,
                 home,
+                chart,
                 network,
                 FailingDisk.compiledIn(own),
                 Breakpoints.compiledIn(own),
@@ -45,9 +47,14 @@ record Equipment(
         return network.address(MemberId.ofOrdinal(place(ordinal)));
     }
 
-    /** Puts a server into its network namespace, and lets it preload the libraries. */
-    ProcessBuilder equip(ProcessBuilder command, int ordinal, String pod) {
+    /** Puts a plain server into its network namespace. */
+    ProcessBuilder enter(ProcessBuilder command, int ordinal) {
         command.command().addAll(0, network.enter(MemberId.ofOrdinal(place(ordinal))));
+        return command;
+    }
+
+    /** Lets a server preload the libraries. */
+    ProcessBuilder equip(ProcessBuilder command, String pod) {
         command.environment()
                 .putAll(Map.of(
                         "LD_PRELOAD",

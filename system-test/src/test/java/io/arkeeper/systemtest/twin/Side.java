@@ -2,8 +2,15 @@ package io.arkeeper.systemtest.twin;
 
 import static org.awaitility.Awaitility.await;
 
+import io.arkeeper.cli.MemberTraining;
+import io.arkeeper.cli.local.HostsFile;
+import io.arkeeper.cli.local.InstanceDirectory;
+import io.arkeeper.cli.local.LocalKubelet;
+import io.arkeeper.cli.local.MemberDistribution;
+import io.arkeeper.cli.local.release.RenderedRelease;
 import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.Layout;
+import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.bench.Commands;
 import io.arkeeper.systemtest.bench.SupervisedServer;
 import io.arkeeper.systemtest.bench.SupervisedServer.Probe;
@@ -17,14 +24,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,16 +48,15 @@ final class Side implements AutoCloseable, PowerSupply.Supervisor {
     private static final Duration BACK_OFF_STEP = Duration.ofSeconds(3);
 
     /** A new log then begins after 500 to 1,000 writes. */
-    private static final String SMALL_LOGS = "snapCount=1000";
+    private static final Map<String, String> SMALL_LOGS = Map.of("snapCount", "1000");
 
     /** The leader then does not read its log for a follower that lags, but sends a full copy. */
-    private static final String NO_SYNC_FROM_LOG = "snapshotSizeFactor=-1";
+    private static final Map<String, String> NO_SYNC_FROM_LOG = Map.of("snapshotSizeFactor", "-1");
 
     private final Equipment equipment;
     private final With with;
     private final Path work;
-    private final Commands commands;
-    private final List<String> zooCfg = new ArrayList<>();
+    private final Map<String, String> zooCfg = new LinkedHashMap<>();
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Map<Role, Node> roles = new EnumMap<>(Role.class);
     private Optional<PowerSupply> power = Optional.empty();
@@ -60,33 +67,21 @@ final class Side implements AutoCloseable, PowerSupply.Supervisor {
         this.with = with;
         this.work = work;
         if (with == With.NO_FORCE_SYNC) {
-            zooCfg.add("forceSync=no");
+            zooCfg.put("forceSync", "no");
         }
         if (when == When.NEW_LOG) {
-            zooCfg.add(SMALL_LOGS);
+            zooCfg.putAll(SMALL_LOGS);
         }
         if (when == When.FULL_COPY) {
-            zooCfg.add(NO_SYNC_FROM_LOG);
+            zooCfg.putAll(NO_SYNC_FROM_LOG);
         }
-        List<String> settings = zooCfg.stream().map("zooCfg."::concat).toList();
-        commands = new Commands(equipment.home(), work, with.roles().size(), "128m", settings);
     }
 
     /** Returns when all serve. */
     void start() throws IOException {
-        Map<String, List<Path>> claims = new LinkedHashMap<>();
-        for (int ordinal = 0; ordinal < commands.most(); ordinal++) {
-            claims.put(pod(ordinal), volumes(ordinal));
-            for (Path volume : volumes(ordinal)) {
-                Files.createDirectories(volume);
-            }
-        }
-        power = Optional.of(PowerSupply.of(this, claims, work.resolve("images"), FileSystem.EXT4, VOLUME_BYTES));
-        if (equipment.kind() == Kind.MEMBERS) {
-            commands.wantServers(commands.most());
-        }
-        for (int ordinal = 0; ordinal < commands.most(); ordinal++) {
-            nodes.put(pod(ordinal), start(ordinal));
+        switch (equipment.kind()) {
+            case MEMBERS -> startMembers();
+            case PLAIN -> startPlain();
         }
         awaitRoles();
     }
@@ -97,37 +92,76 @@ final class Side implements AutoCloseable, PowerSupply.Supervisor {
         until("one leads", this::findRoles);
     }
 
-    private Node start(int ordinal) throws IOException {
-        Path data = volumes(ordinal).getFirst();
-        Optional<Path> log = volumes(ordinal).stream().skip(1).findFirst();
-        return switch (equipment.kind()) {
-            case MEMBERS -> {
-                Map<String, String> environment = log.map(own -> Map.of("ARKEEPER_TXN_LOG", own.toString()))
-                        .orElse(Map.of());
-                Layout layout = Layout.MEMBER.below(data);
-                yield start(
-                        ordinal,
-                        commands.member(equipment::address, ordinal, environment),
-                        Probe.LIVEZ,
-                        DatabaseFiles.in(layout.data(), log.orElse(layout.logs())));
-            }
-            case PLAIN -> {
-                List<String> lines = new ArrayList<>(zooCfg);
-                log.ifPresent(own -> lines.add("dataLogDir=" + own));
-                yield start(
-                        ordinal,
-                        commands.plain(equipment::address, ordinal, Optional.empty(), String.join("\n", lines)),
-                        Probe.RUOK,
-                        DatabaseFiles.in(data, log.orElse(data)));
-            }
-        };
+    /** From the rendered chart, with its defaults. */
+    private void startMembers() throws IOException {
+        TestRelease values = TestRelease.WITH_DEFAULT_TICKS.with("servers: " + servers());
+        for (Map.Entry<String, String> key : zooCfg.entrySet()) {
+            values = values.with("extraConfig: {%s: '%s'}".formatted(key.getKey(), key.getValue()));
+        }
+        if (with == With.LOG_VOLUME) {
+            values = values.with("txnLog: {storage: 1Gi}");
+        }
+        RenderedRelease release = values.read(values.manifest(equipment.chart()));
+        MemberDistribution member = new MemberDistribution(equipment.home());
+        MemberTraining.train(member);
+        InstanceDirectory directory = new InstanceDirectory(Files.createDirectories(work));
+        HostsFile.write(release, equipment.network(), directory.hosts());
+        LocalKubelet kubelet = new LocalKubelet(
+                release,
+                member,
+                directory,
+                equipment.network(),
+                pod -> equipment.network().address(release.id(pod)));
+        mount(ordinal -> kubelet.claims(pod(ordinal)));
+        for (int ordinal = 0; ordinal < servers(); ordinal++) {
+            List<Path> volumes = kubelet.claims(pod(ordinal));
+            Layout layout = Layout.MEMBER.below(volumes.getFirst());
+            Path logs = with == With.LOG_VOLUME ? volumes.getLast() : layout.logs();
+            ProcessBuilder command = kubelet.command(pod(ordinal), true);
+            start(ordinal, command, Probe.LIVEZ, volumes, DatabaseFiles.in(layout.data(), logs));
+        }
     }
 
-    private Node start(int ordinal, ProcessBuilder command, Probe probe, DatabaseFiles files) {
+    private void startPlain() throws IOException {
+        Commands commands = new Commands(equipment.home(), work, servers(), "128m");
+        IntFunction<List<Path>> volumesOf = ordinal -> {
+            Path data = commands.volumeOfPlain(ordinal);
+            return with == With.LOG_VOLUME ? List.of(data, data.resolveSibling("txnlog")) : List.of(data);
+        };
+        mount(volumesOf);
+        for (int ordinal = 0; ordinal < servers(); ordinal++) {
+            List<Path> volumes = volumesOf.apply(ordinal);
+            StringJoiner lines = new StringJoiner("\n");
+            zooCfg.forEach((key, value) -> lines.add(key + "=" + value));
+            if (with == With.LOG_VOLUME) {
+                lines.add("dataLogDir=" + volumes.getLast());
+            }
+            ProcessBuilder command = equipment.enter(
+                    commands.plain(equipment::address, ordinal, Optional.empty(), lines.toString()), ordinal);
+            start(ordinal, command, Probe.RUOK, volumes, DatabaseFiles.in(volumes.getFirst(), volumes.getLast()));
+        }
+    }
+
+    private int servers() {
+        return with.roles().size();
+    }
+
+    private void mount(IntFunction<List<Path>> volumesOf) throws IOException {
+        Map<String, List<Path>> claims = new LinkedHashMap<>();
+        for (int ordinal = 0; ordinal < servers(); ordinal++) {
+            claims.put(pod(ordinal), volumesOf.apply(ordinal));
+            for (Path volume : volumesOf.apply(ordinal)) {
+                Files.createDirectories(volume);
+            }
+        }
+        power = Optional.of(PowerSupply.of(this, claims, work.resolve("images"), FileSystem.EXT4, VOLUME_BYTES));
+    }
+
+    private void start(int ordinal, ProcessBuilder command, Probe probe, List<Path> volumes, DatabaseFiles files) {
         String pod = pod(ordinal);
         SupervisedServer server = SupervisedServer.started(
-                equipment.equip(command, ordinal, pod), equipment.address(ordinal), probe, BACK_OFF_STEP, log(pod));
-        return new Node(pod, equipment.place(ordinal), server, volumes(ordinal), files);
+                equipment.equip(command, pod), equipment.address(ordinal), probe, BACK_OFF_STEP, log(pod));
+        nodes.put(pod, new Node(pod, equipment.place(ordinal), server, volumes, files));
     }
 
     Path log(String pod) {
@@ -135,13 +169,7 @@ final class Side implements AutoCloseable, PowerSupply.Supervisor {
     }
 
     private static String pod(int ordinal) {
-        return "zk-" + ordinal;
-    }
-
-    private List<Path> volumes(int ordinal) {
-        Path data =
-                equipment.kind() == Kind.MEMBERS ? commands.volumeOfMember(ordinal) : commands.volumeOfPlain(ordinal);
-        return with == With.LOG_VOLUME ? List.of(data, data.resolveSibling("txnlog")) : List.of(data);
+        return "zk-zookeeper-" + ordinal;
     }
 
     private boolean findRoles() {

@@ -19,7 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Assumptions;
 
-/** Runs cases on both sides at the same time. The property {@code twin.member} names another distribution than this build's. */
+/** Runs cases on both sides at the same time. The property {@code twin.release} names a built checkout whose member and chart replace this one's. */
 final class Twins implements AutoCloseable {
 
     /** For both sides. It cannot cause a finding. */
@@ -28,8 +28,8 @@ final class Twins implements AutoCloseable {
     /** For members, before they count as worse: a busy machine, and a restart by the liveness probe, take their time. */
     private static final Duration FURTHER_PATIENCE = Duration.ofSeconds(135);
 
-    private final Optional<String> otherMember =
-            Optional.ofNullable(System.getProperty("twin.member")).filter(path -> !path.isEmpty());
+    private final Optional<Path> release =
+            Optional.ofNullable(System.getProperty("twin.release")).filter(path -> !path.isEmpty()).map(Path::of);
     private final NamespaceNetwork network;
     private final Path work;
     private final Equipment ofMembers;
@@ -39,9 +39,10 @@ final class Twins implements AutoCloseable {
     private Twins(NamespaceNetwork network) throws IOException {
         this.network = network;
         work = Files.createTempDirectory("arkeeper-twin-");
-        Path home = otherMember.map(Path::of).orElseGet(Checkout::member);
-        ofMembers = Equipment.of(Kind.MEMBERS, home, network, work);
-        ofPlain = Equipment.of(Kind.PLAIN, home, network, work);
+        Path home = release.map(root -> root.resolve("member/target/dist")).orElseGet(Checkout::member);
+        Path chart = release.map(root -> root.resolve("charts/zookeeper")).orElseGet(Checkout::chart);
+        ofMembers = Equipment.of(Kind.MEMBERS, home, chart, network, work);
+        ofPlain = Equipment.of(Kind.PLAIN, home, chart, network, work);
     }
 
     /** Skips the test on a machine that cannot cause all faults. */

@@ -20,6 +20,8 @@ final class PodChannels extends InputStream {
 
     private static final int BINARY = 2;
     private static final int CLOSE = 8;
+    private static final int PING = 9;
+    private static final int PONG = 10;
 
     private final DataInputStream in;
     private final DataOutputStream out;
@@ -94,6 +96,11 @@ final class PodChannels extends InputStream {
             }
             for (int at = 0; at < payload.length; at++) {
                 payload[at] ^= mask[at % mask.length];
+            }
+            if (opcode == PING) {
+                out.write(new byte[] {(byte) (0x80 | PONG), (byte) payload.length});
+                out.write(payload);
+                out.flush();
             }
             if (opcode == BINARY) {
                 frame = new ByteArrayInputStream(payload, 1, payload.length - 1);

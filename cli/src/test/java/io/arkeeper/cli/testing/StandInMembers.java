@@ -147,6 +147,12 @@ public final class StandInMembers {
         if (command.equals(List.of("cat", ControlToken.FILE_IN_POD))) {
             return token.map(ControlToken::text);
         }
+        if (command.getFirst().equals("head")) { // head -c BYTES /dev/zero
+            for (int left = Integer.parseInt(command.get(2)); left > 0; left -= 1 << 10) {
+                channels.send(1, new byte[Math.min(left, 1 << 10)]);
+            }
+            return Optional.of("");
+        }
         if (command.contains("java") && refusal.isPresent()) {
             channels.send(2, refusal.get().getBytes(UTF_8));
             channels.failWith(SecondJvm.NO_MEMORY);

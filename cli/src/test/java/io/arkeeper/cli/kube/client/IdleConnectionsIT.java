@@ -12,6 +12,7 @@ import io.arkeeper.cli.testing.StandInCluster;
 import io.arkeeper.cli.testing.StandInServer;
 import io.arkeeper.testing.LoadBalancer;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +103,20 @@ final class IdleConnectionsIT {
         }
         late.complete(new Answer(200, "done"));
         assertThat(asked.join()).isEqualTo(new Answer(200, "done"));
+    }
+
+    /** As for a pager. The pause is longer than two pings, and than the 30 s that fabric8 waits with OkHttp. */
+    @Test
+    @Tag("long")
+    void withoutALoadBalancer_outputWaitsForAReaderThatPauses(@TempDir Path folder) throws Exception {
+        try (Cluster direct = server.connect(folder);
+                PodProcess program = direct.exec(POD, List.of("head", "-c", "1000000", "/dev/zero"))) {
+            Thread.sleep(Duration.ofSeconds(35));
+
+            assertThat(program.output().transferTo(OutputStream.nullOutputStream()))
+                    .isEqualTo(1_000_000);
+            assertThat(program.exitCode(TIMEOUT)).hasValue(0);
+        }
     }
 
     @Test

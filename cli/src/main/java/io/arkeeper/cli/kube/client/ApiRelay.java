@@ -28,7 +28,8 @@ import javax.net.ssl.SSLSocketFactory;
  *
  * <p>The fabric8 client needs it because the JDK's HTTP client below it supports neither proxies of the types
  * {@code https} and {@code socks5}, nor {@code tls-server-name}: it always connects to the name that it expects in the
- * certificate. fabric8's other HTTP clients support a part of this, each with several megabytes of libraries.
+ * certificate, and only to the first address of that name. fabric8's other HTTP clients support a part of this, each
+ * with several megabytes of libraries.
  */
 final class ApiRelay implements AutoCloseable {
 
@@ -155,7 +156,7 @@ final class ApiRelay implements AutoCloseable {
     /** The API server, or the last proxy before it. */
     private Socket connect(boolean tunnel) throws IOException {
         if (proxy.isEmpty()) {
-            return open(new Socket(), server.getHostString(), server.getPort());
+            return HostAddresses.connect(server.getHostString(), server.getPort(), connectTimeout);
         }
         URI next = proxy.get();
         if (next.getScheme().startsWith("socks")) {
@@ -168,19 +169,13 @@ final class ApiRelay implements AutoCloseable {
             socket.connect(server, connectTimeout);
             return socket;
         }
-        Socket socket = open(new Socket(), next.getHost(), port(next));
+        Socket socket = HostAddresses.connect(next.getHost(), port(next), connectTimeout);
         if (next.getScheme().equals("https")) {
             socket = encrypted(socket, next);
         }
         if (tunnel) {
             askForATunnel(socket);
         }
-        return socket;
-    }
-
-    private Socket open(Socket socket, String host, int port) throws IOException {
-        socket.connect(new InetSocketAddress(host, port), connectTimeout);
-        socket.setTcpNoDelay(true);
         return socket;
     }
 

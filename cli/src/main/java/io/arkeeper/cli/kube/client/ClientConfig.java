@@ -79,7 +79,7 @@ final class ClientConfig {
         return tls;
     }
 
-    /** The relay to the API server, if the kubeconfig or the environment needs one. */
+    /** The relay to the API server, if the kubeconfig, the environment or a name with several addresses needs one. */
     Optional<ApiRelay> relay() {
         return relay;
     }
@@ -163,7 +163,7 @@ final class ClientConfig {
     private Optional<ApiRelay> relay(URI server, Map<String, String> environment, Duration connectTimeout) {
         Optional<URI> proxy = new ProxyChoice(environment).to(server, filled(cluster, "proxy-url"));
         Optional<String> otherName = filled(cluster, "tls-server-name").map(name -> name.replaceFirst("[.]$", ""));
-        if (proxy.isEmpty() && otherName.isEmpty()) {
+        if (proxy.isEmpty() && otherName.isEmpty() && !HostAddresses.areSeveral(server.getHost())) {
             return Optional.empty();
         }
         int port = server.getPort() > 0 ? server.getPort() : server.getScheme().equals("http") ? 80 : 443;

@@ -218,6 +218,10 @@ public final class Fabric8Cluster implements Cluster {
         CompletableFuture<HttpResponse<byte[]>> sent = client.getHttpClient().sendAsync(request.build(), byte[].class);
         try {
             HttpResponse<byte[]> answer = sent.get(timeout.plus(CONNECT_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
+            Optional<IOException> ofRelay = relay.flatMap(ApiRelay::failure);
+            if (answer.code() == HttpURLConnection.HTTP_BAD_GATEWAY && ofRelay.isPresent()) {
+                throw errors.unanswered(ofRelay.get()); // without TLS there is no tunnel that could fail
+            }
             clock.observe(answer.headers("Date"), Instant.now());
             return new ApiAnswer(
                     answer.code(),

@@ -232,7 +232,8 @@ final class DataMembers {
     private static Tree fields(String pod, HttpGet.Answer answer) {
         Function<String, RuntimeException> unreadable = why -> new CommandFailure(ExitCode.MEMBER_FAILED, plain(why));
         try {
-            if (JsonText.parse(answer.body()) instanceof Map<?, ?> fields) {
+            Map<String, Object> fields = JsonText.parse(answer.body());
+            if (fields != null) {
                 return Tree.strict("the answer of " + pod, fields, unreadable);
             }
         } catch (IOException e) {

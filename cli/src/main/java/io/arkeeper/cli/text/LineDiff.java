@@ -3,7 +3,12 @@ package io.arkeeper.cli.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares two texts line by line, like {@code diff -u}. */
+/**
+ * Compares two texts line by line, like {@code diff -u}.
+ *
+ * <p>java-diff-utils would replace only {@link #compare}: it has no bound on its work, which is quadratic for a znode
+ * that was rewritten.
+ */
 public final class LineDiff {
     private static final int CONTEXT = 3; // lines
     private static final long MOST_PAIRS = 4_000_000; // beyond it, the differing middle is shown as replaced

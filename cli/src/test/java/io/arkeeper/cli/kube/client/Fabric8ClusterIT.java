@@ -376,6 +376,7 @@ final class Fabric8ClusterIT {
             int port = server.getAddress().getPort();
             assertThat(catchThrowableOfType(ClusterFailure.class, () -> cluster.get("/x")))
                     .hasMessage(sentence, port);
+            assertThatThrownBy(() -> cluster.list("/x")).hasMessage(sentence, port);
             status = 404;
             assertThat(catchThrowableOfType(ClusterFailure.class, () -> cluster.get("/x")))
                     .hasMessage(sentence, port);

@@ -6,7 +6,7 @@ import { t } from './language.js';
 import { isLock, places } from './lock.js';
 import { shortNames } from './names.js';
 import { Owner, useClients } from './owner.js';
-import { Answer, Notice, Table } from './parts.js';
+import { Answer, Table } from './parts.js';
 import { link } from './route.js';
 import { SortBy } from './sorting.js';
 import { childOf } from './tree.js';

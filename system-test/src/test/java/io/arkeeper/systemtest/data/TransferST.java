@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.systemtest.harness.LocalShell;
-import io.arkeeper.systemtest.harness.ReleasedMember;
 import io.arkeeper.testing.JsonFields;
 import java.nio.file.Files;
 import java.nio.file.Path;

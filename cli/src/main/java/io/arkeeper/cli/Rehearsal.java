@@ -33,7 +33,7 @@ public final class Rehearsal {
     private static final String CLUSTER = "cluster";
     private static final String BUNDLE = "bundle";
     private static final String HELP = "help";
-    private static final int MINUTES = 2;
+    private static final int MINUTES = 10; // only against a hang: a part has taken more than two on a busy machine
 
     private final Path folder;
     private final Installation installation;
@@ -79,6 +79,7 @@ public final class Rehearsal {
                 .start();
         if (!process.waitFor(MINUTES, TimeUnit.MINUTES)) {
             process.destroyForcibly();
+            System.err.printf("%s.aot was not written within %d minutes; commands start without it%n", part, MINUTES);
         }
     }
 

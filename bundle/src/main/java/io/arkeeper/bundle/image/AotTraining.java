@@ -34,6 +34,7 @@ public final class AotTraining {
     private static final int SERVERS = 3;
     private static final int TICK_TIME_MS = 500;
     private static final int RECORDED = 2; // the highest id leads first, then the next one
+    private static final int FURTHER_ELECTIONS = 5;
     private static final String HEAP = "256m"; // compressed pointers, like any heap below 32 GiB
 
     private final List<String> java;
@@ -80,6 +81,11 @@ public final class AotTraining {
             TrainingMember recorded = members.get(RECORDED - 1);
             recorded.exercise(java);
             members.getLast().stop();
+            // On a busy machine the recorded member can lack the last transaction, and then loses the election.
+            for (int again = 0; again < FURTHER_ELECTIONS && !recorded.winsAgainst(members.getFirst()); again++) {
+                members.getFirst().stop();
+                members.set(0, TrainingMember.start(work, java, network, 0, List.of(), api.environment()));
+            }
             recorded.awaitRole("leader");
             recorded.exercise(java);
             api.requireRequest();
@@ -151,16 +157,26 @@ public final class AotTraining {
         }
 
         void awaitRole(String role) throws IOException, InterruptedException {
-            await(
-                    "became " + role,
-                    () -> get("/api/v1/member").body().replace(" ", "").contains("\"role\":\"" + role + "\""));
+            await("became " + role, () -> hasRole(role));
             awaitReady();
+        }
+
+        /** Waits until one of the two leads, and both serve. */
+        boolean winsAgainst(TrainingMember other) throws IOException, InterruptedException {
+            await("took part in an election", () -> hasRole("leader") || other.hasRole("leader"));
+            other.awaitReady();
+            awaitReady();
+            return holdsNow(() -> hasRole("leader"));
+        }
+
+        private boolean hasRole(String role) throws IOException, InterruptedException {
+            return get("/api/v1/member").body().replace(" ", "").contains("\"role\":\"" + role + "\"");
         }
 
         /** Sends requests like those of probes, Prometheus and clients. */
         void exercise(List<String> java) throws IOException, InterruptedException {
             for (String path : List.of("/livez", "/readyz", "/startupz", "/metrics", "/api/v1/member")) {
-                get(path);
+                await("answered " + path, () -> get(path).statusCode() == 200);
             }
             List<String> command = new ArrayList<>(java);
             command.addAll(List.of("-Xmx64m", "io.arkeeper.member.client.LineClient", address + ":2181"));

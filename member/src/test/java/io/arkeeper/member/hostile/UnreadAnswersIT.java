@@ -3,6 +3,7 @@ package io.arkeeper.member.hostile;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.member.testing.MemberProcess;
@@ -14,6 +15,7 @@ import io.arkeeper.testing.TlsProbe;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -43,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class UnreadAnswersIT {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final int SESSION_MS = 600_000; // the sockets send no pings, and a busy member reads none
     private static final String LARGE = "/large";
     private static final int MEGABYTE = 1_000_000;
     private static final String ENDED = "arkeeper_unread_answers_ended_total";
@@ -65,10 +68,9 @@ final class UnreadAnswersIT {
                 "ARKEEPER_TLS", secret.directory().toString(),
                 "ARKEEPER_TLS_ENABLED", "true",
                 "ARKEEPER_TLS_PLAINTEXT_CLIENTS", "true");
-        // While a busy machine encrypts megabytes, the connection is not read, and a short session would expire.
-        String properties = "limits.words=wchp\nzooCfg.maxSessionTimeout=60000\n";
+        String properties = "limits.words=wchp\nzooCfg.maxSessionTimeout=%d\n".formatted(SESSION_MS);
         member = MemberProcess.start(root, tls, Map.of(), properties).awaitReady();
-        normal = new ZooKeeper(member.clients(), 10_000, event -> {});
+        normal = connected(SESSION_MS);
         normal.create(LARGE, new byte[MEGABYTE], OPEN_ACL_UNSAFE, PERSISTENT);
     }
 
@@ -78,12 +80,29 @@ final class UnreadAnswersIT {
         member.close();
     }
 
+    private ZooKeeper connected(int sessionMs) throws IOException {
+        ZooKeeper client = new ZooKeeper(member.clients(), sessionMs, _ -> {});
+        await().atMost(DEADLINE).until(() -> client.getState().isConnected());
+        return client;
+    }
+
     private SessionSocket session(boolean tls) throws IOException {
-        return tls
-                ? new SessionSocket(
-                        new TlsProbe(TestNames.host(0), 2281, Optional.of(authority.issue("app")), authority)
-                                .connect("TLSv1.3"))
-                : new SessionSocket(member.clients());
+        Socket socket = tls
+                ? new TlsProbe(TestNames.host(0), 2281, Optional.of(authority.issue("app")), authority)
+                        .connect("TLSv1.3")
+                : new Socket("127.0.77.1", 2181);
+        return new SessionSocket(socket, SESSION_MS);
+    }
+
+    /** The member counts a connection as ended before it has encrypted what it has queued, which would delay a handshake. */
+    private static void assertIsClosed(SessionSocket session) {
+        assertThatIOException()
+                .isThrownBy(() -> {
+                    while (true) {
+                        session.next();
+                    }
+                })
+                .isNotInstanceOf(SocketTimeoutException.class);
     }
 
     @ParameterizedTest(name = "TLS: {0}")
@@ -104,6 +123,7 @@ final class UnreadAnswersIT {
                         .untilAsserted(() -> assertThat(member.metric(ENDED))
                                 .as("%s", member.log())
                                 .isEqualTo(ended));
+                assertIsClosed(session);
             }
         }
 
@@ -147,11 +167,13 @@ final class UnreadAnswersIT {
         for (int i = 0; i < 30; i++) { // the answer lists these paths, which no socket's buffer holds
             normal.exists("/%d%s".formatted(i, "x".repeat(MEGABYTE / 2)), true);
         }
-        try (Socket asking = new Socket("127.0.77.1", 2181)) {
+        // Its short session makes a delay an error.
+        try (ZooKeeper impatient = connected(10_000);
+                Socket asking = new Socket("127.0.77.1", 2181)) {
             asking.getOutputStream().write("wchp".getBytes(StandardCharsets.US_ASCII));
             assertThat(asking.getInputStream().read()).isEqualTo('/');
 
-            assertThat(normal.getData(LARGE, false, null)).hasSize(MEGABYTE);
+            assertThat(impatient.getData(LARGE, false, null)).hasSize(MEGABYTE);
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
@@ -38,6 +39,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -130,21 +132,29 @@ final class LargeClientsST {
             List<Object> seen = new CopyOnWriteArrayList<>();
             ZooKeeper first = open(new ZooKeeper(server, 40_000, _ -> {}, config));
             first.create("/large", null, OPEN_ACL_UNSAFE, PERSISTENT);
-            ZooKeeper second = open(new ZooKeeper(server, 4000, event -> seen.add(event.getState()), config));
-            second.exists("/large", false);
+            Duration timeout = Duration.ofSeconds(6);
+            ZooKeeper second = open(new ZooKeeper(
+                    server, Math.toIntExact(timeout.toMillis()), event -> seen.add(event.getState()), config));
+            await().atMost(TestEnsemble.DEADLINE).until(() -> seen.contains(KeeperState.SyncConnected));
+            seen.clear(); // a busy machine may have needed two attempts
             double logged = ensemble.sum("sync_processor_request_queued");
-            disks.delay(ensemble.pod(0), Duration.ofSeconds(8));
+            disks.hang(ensemble.pod(0));
             first.setData("/large", new byte[900_000], -1, (_, _, _, _) -> {}, null);
             await("the first write waits for the disk")
                     .atMost(TestEnsemble.DEADLINE)
                     .pollDelay(Duration.ofSeconds(1))
                     .until(() -> ensemble.sum("sync_processor_request_queued") > logged);
-            disks.restore(); // for the next fsync
 
-            assertThat(second.setData("/large", new byte[900_000], -1).getVersion())
-                    .isEqualTo(2);
-            assertThat(seen).containsExactly(KeeperState.SyncConnected);
-            assertThat(ensemble.sum("arkeeper_overloads_total{kind=\"flood\"}")).isPositive();
+            FutureTask<Stat> write = new FutureTask<>(() -> second.setData("/large", new byte[900_000], -1));
+            Thread.ofVirtual().start(write);
+            await("the second write waits for room")
+                    .atMost(TestEnsemble.DEADLINE)
+                    .until(() -> ensemble.sum("arkeeper_overloads_total{kind=\"flood\"}") > 0);
+            Thread.sleep(timeout.plusSeconds(1));
+            disks.restore();
+
+            assertThat(write.get().getVersion()).isEqualTo(2);
+            assertThat(seen).isEmpty();
         }
     }
 
@@ -319,7 +329,10 @@ final class LargeClientsST {
             await().atMost(TestEnsemble.DEADLINE).until(() -> results.size() == clients.size());
             disks.restore();
             assertThat(results).containsOnly(Code.OK);
-            assertThat(changes).isEmpty();
+            // Curator announces the first connection in a thread of its own, which can be late.
+            assertThat(changes)
+                    .filteredOn(state -> state != ConnectionState.CONNECTED)
+                    .isEmpty();
             assertThat(latches).allMatch(LeaderLatch::hasLeadership);
         }
     }

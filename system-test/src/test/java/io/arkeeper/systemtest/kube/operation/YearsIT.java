@@ -118,7 +118,7 @@ final class YearsIT {
         serving.remove("myzk-zookeeper-0");
         run("kubectl cordon " + node);
         try {
-            run("kubectl -n zk delete pod myzk-zookeeper-0");
+            ensemble.deletePods("myzk-zookeeper-0");
             awaitDoctor("[warning pod-unschedulable]", "2 of 3 voters serve");
 
             assertThat(attempt(HELM_UPGRADE + " --set logLevel=WARN").output()).contains("UPGRADE FAILED", "quorum");
@@ -148,7 +148,7 @@ final class YearsIT {
         assertThat(ensemble.pods("myzk")).isEqualTo(pods);
         assertThat(attempt("arkeeper application secret solr -n zk").exitCode()).isEqualTo(2);
 
-        run("kubectl -n zk delete pod myzk-zookeeper-1");
+        ensemble.deletePods("myzk-zookeeper-1");
         eventually(() -> assertThat(ensemble.pods("myzk").get("myzk-zookeeper-1"))
                 .as("its id and its restarts")
                 .matches("\\S+ [1-9]\\d*"));

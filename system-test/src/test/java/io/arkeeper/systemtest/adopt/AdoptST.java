@@ -13,6 +13,7 @@ import io.arkeeper.core.report.AdoptionPhase;
 import io.arkeeper.core.report.Coverage;
 import io.arkeeper.systemtest.harness.CheckedWrites;
 import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.MajorityRestart;
 import io.arkeeper.systemtest.harness.RunningProgram;
 import io.arkeeper.systemtest.harness.TestEnsemble;
@@ -60,7 +61,9 @@ final class AdoptST {
             assertThat(ended(adopt, 0)).contains("httpPort is 18080").containsPattern("compared: |later writes kept");
             test.assertNothingLost();
             assertThat(test.moved.instance().pods()).allMatch(pod -> pod.restarts() == 0);
-            assertThat(test.old.log(1)).content().doesNotContain("Invalid configuration", "Backward compatibility");
+            assertThat(test.old.log(1))
+                    .content()
+                    .doesNotContain(LogSentence.INVALID_CONFIGURATION.text(), LogSentence.OLD_VOTE.text());
 
             new MajorityRestart(test.moved.directory()).assertFollowersServeWithoutTheLeader();
         }

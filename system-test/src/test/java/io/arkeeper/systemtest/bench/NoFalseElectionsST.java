@@ -3,6 +3,7 @@ package io.arkeeper.systemtest.bench;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.systemtest.bench.IdleSessions.Losses;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,7 +147,7 @@ final class NoFalseElectionsST {
         if (!plain && FULL_PERCENT < 80) {
             checks.assertThat(Files.readString(log(leader)))
                     .as("the leader's log, which says when the short limit of silence is off")
-                    .doesNotContain("the heap is nearly full");
+                    .doesNotContain(LogSentence.HEAP_NEARLY_FULL.text());
         }
         double full = Math.min(livePercent(leader), livePercent(follower));
         int complete = snapshots.size() - snapshotsBefore - steady.size(); // the last of each may not be

@@ -310,22 +310,23 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Whether one of a pod's processes has, according to its log. */
     public boolean hasRunOutOfMemory(String pod) {
-        return log(pod).contains("OutOfMemoryError");
+        return log(pod).contains(OutOfMemoryError.class.getName());
     }
 
     /** Whether one of a pod's processes has ended for that reason. Its restart would hide it. */
     public boolean hasFailedToApply(String pod) {
-        return log(pod).contains("ZooKeeper failed; please report it");
+        return log(pod).contains(LogSentence.APPLY_FAILED.text());
     }
 
     /** Whether one of a pod's processes has logged that its digest is not the leader's, or has refused clients. */
     public boolean hasHadDifferingData(String pod) {
-        return log(pod).contains("the data differ from the leader's") || log(pod).contains("refuses clients, because");
+        return log(pod).contains(LogSentence.DATA_DIFFER.text())
+                || log(pod).contains(LogSentence.REFUSES_CLIENTS.text());
     }
 
     /** Whether one of a pod's processes has reported that acknowledged writes are lost. */
     public boolean hasReportedLostWrites(String pod) {
-        return log(pod).contains("the volumes of the voters have gone back in time");
+        return log(pod).contains(LogSentence.WRITES_LOST.text());
     }
 
     /** How many repairs of their own a pod's processes have logged. */
@@ -335,7 +336,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     public List<String> repairLines(String pod) {
         return log(pod).lines()
-                .filter(line -> line.contains("repaired itself: "))
+                .filter(line -> line.contains(LogSentence.REPAIRED.text()))
                 .toList();
     }
 

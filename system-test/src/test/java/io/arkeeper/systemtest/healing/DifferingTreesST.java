@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.member.testing.VolumeFaults;
 import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,6 +138,8 @@ final class DifferingTreesST {
     private static void assertOnlyTheQuorumServes(TestEnsemble ensemble, String alone, String quorumsValue)
             throws Exception {
         ensemble.awaitReason(alone, "refuses clients");
+        await().atMost(TestEnsemble.DEADLINE)
+                .until(() -> ensemble.log(alone).contains(LogSentence.REFUSES_CLIENTS.text()));
         await().atMost(TestEnsemble.DEADLINE).until(() -> ensemble.sum("arkeeper_trees_differ") == 3);
         assertThat(ensemble.healing(alone).groups())
                 .hasSize(2)

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.core.report.HealingReport;
 import io.arkeeper.member.testing.VolumeFaults;
 import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ final class HealingAtStartST {
                             .resolve("set-aside/log/version-2")
                             .resolve(log.getFileName()))
                     .exists();
-            assertThat(ensemble.log(pod)).contains("repaired itself");
+            assertThat(ensemble.log(pod)).contains(LogSentence.REPAIRED.text());
             assertThat(ensemble.sum("arkeeper_repairs_total{kind=\"damaged-at-start\"}"))
                     .isEqualTo(1);
             assertThat(ensemble.sum("arkeeper_repairs_total")).isEqualTo(1);

@@ -10,6 +10,7 @@ import io.arkeeper.member.storage.DatabaseFiles;
 import io.arkeeper.member.storage.DatabaseFiles.Named;
 import io.arkeeper.member.testing.VolumeFaults;
 import io.arkeeper.systemtest.harness.Children;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.testing.FileDamage;
 import java.io.IOException;
@@ -185,7 +186,11 @@ final class HealingWhileRunningST {
 
             for (String pod : ensemble.names()) {
                 assertThat(ensemble.files(pod).listSnapshots()).hasSizeGreaterThan(2);
-                assertThat(ensemble.log(pod)).doesNotContain("is damaged", "repaired itself", "trees differ");
+                assertThat(ensemble.log(pod))
+                        .doesNotContain(
+                                LogSentence.FILE_DAMAGED.text(),
+                                LogSentence.REPAIRED.text(),
+                                LogSentence.TREES_DIFFER.text());
             }
         }
     }

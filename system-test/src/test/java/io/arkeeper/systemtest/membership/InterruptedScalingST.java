@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.util.List;
@@ -168,6 +169,6 @@ final class InterruptedScalingST {
         assertThat(ensemble.pods().status(ensemble.pod(4)).lastExit()).hasValue(0);
         assertThat(ensemble.log(ensemble.pod(3)) + ensemble.log(ensemble.pod(4)))
                 .contains("was removed from the configuration")
-                .doesNotContain("stays in the configuration");
+                .doesNotContain(LogSentence.NOT_REMOVED.text());
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.arkeeper.core.ServerRole;
 import io.arkeeper.systemtest.harness.Children;
 import io.arkeeper.systemtest.harness.LocalShell;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.harness.ZnodeDump;
@@ -127,7 +128,8 @@ final class SplitEnsembleST {
             ensemble.pods().start(FIRST);
 
             ensemble.assertAllServe(written);
-            assertThat(ensemble.log(FIRST).substring(before)).doesNotContain("Peer state changed: leading");
+            assertThat(ensemble.log(FIRST).substring(before))
+                    .doesNotContain(LogSentence.STATE_CHANGED.text() + "leading");
         }
     }
 

@@ -12,6 +12,7 @@ import io.arkeeper.core.MemberId;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.report.LoadReport;
 import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestPods;
 import io.arkeeper.systemtest.harness.TestRelease;
@@ -201,7 +202,7 @@ final class MeshST {
 
         assertThat(Tree.strict(JSON.std.mapFrom(load)).as(LoadReport.class).crowded())
                 .isEmpty();
-        assertThat(ensemble.log(ensemble.pod(0))).doesNotContain("blocks ");
+        assertThat(ensemble.log(ensemble.pod(0))).doesNotContain(LogSentence.BLOCKS.text());
     }
 
     private static int controlPort(TestEnsemble ensemble) {

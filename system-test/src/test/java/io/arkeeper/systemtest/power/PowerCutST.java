@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.systemtest.bench.Znodes;
 import io.arkeeper.systemtest.harness.CheckedWrites;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.harness.ZnodeDump;
@@ -45,7 +46,7 @@ final class PowerCutST {
     /** The leader sends a learner its last 500 transactions or a full copy, and never its log. */
     private static final String NO_SYNC_FROM_LOG = "extraConfig: {snapshotSizeFactor: -1}";
 
-    private static final String FULL_SYNC = "Getting a snapshot from leader";
+    private static final String FULL_SYNC = LogSentence.FULL_COPY.text();
 
     /** A snapshot has another name until it is complete. */
     private static final String ANY_SNAPSHOT = "*snapshot*";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.arkeeper.systemtest.bench.Znodes;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,7 @@ final class CopyUnderWritesST {
             assertThat(ensemble.sum("digest_mismatches_count"))
                     .as("mismatches that count as a difference")
                     .isZero();
-            assertThat(ensemble.log(follower)).doesNotContain("the data differ");
+            assertThat(ensemble.log(follower)).doesNotContain(LogSentence.DATA_DIFFER.text());
         }
     }
 

@@ -12,6 +12,7 @@ import io.arkeeper.core.ServerRole;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.disk.SlowFsync;
 import io.arkeeper.systemtest.harness.HeavyWrites;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.network.Link;
@@ -242,7 +243,7 @@ final class OneHolderST {
                 .until(() -> ensemble.ask(hung).map(MemberReport::role), Optional.of(ServerRole.LOOKING)::equals);
         network.restore();
         assertThat(ensemble.leaderOtherThan(hung)).isNotEqualTo(hung);
-        assertThat(ensemble.log(healthy)).doesNotContain("the leader has sent nothing");
+        assertThat(ensemble.log(healthy)).doesNotContain(LogSentence.LEADER_SILENT.text());
 
         MemberReport report = ensemble.ask(hung).orElseThrow();
         assertThat(report.ready()).isFalse();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.arkeeper.cli.local.release.ReleaseReader;
 import io.arkeeper.systemtest.disk.SlowFsync;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.SessionSocket;
@@ -89,7 +90,7 @@ final class OwnTransactionsST {
                 reader.exists(1, "/written");
                 assertThat(reader.read()).as(pod).isEqualTo("1 OK");
             }
-            assertThat(ensemble.log(pod)).as(pod).doesNotContain("out of order");
+            assertThat(ensemble.log(pod)).as(pod).doesNotContain(LogSentence.OUT_OF_ORDER.text());
         }
     }
 }

@@ -7,6 +7,7 @@ import io.arkeeper.core.Cause;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.disk.SlowFsync;
 import io.arkeeper.systemtest.harness.IdleWatcher;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.testing.SessionSocket;
@@ -83,7 +84,7 @@ final class PausedLeaderST {
             assertThat(writer.read()).isEqualTo("2 OK");
             assertThat(ensemble.log(leader).substring(logged))
                     .contains("continues ")
-                    .doesNotContain("Truncating", "Getting a snapshot");
+                    .doesNotContain(LogSentence.TRUNCATION.text(), LogSentence.FULL_COPY.text());
         }
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.arkeeper.systemtest.harness.IdleWatcher;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.TestRelease;
 import io.arkeeper.systemtest.network.Link;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Silence ends a term before {@code syncTicks} have passed, and only the silence of a leader or of its majority does. */
 final class SilentLeaderST {
 
-    private static final String FOLLOWER_LEAVES = "the leader has sent nothing for";
+    private static final String FOLLOWER_LEAVES = LogSentence.LEADER_SILENT.text();
     private static final String LEADER_STEPS_DOWN = "stops leading: it has heard no majority";
     private static final Duration BEYOND_THE_LIMIT = Duration.ofMillis(3500); // and well within syncTicks
     private static final Duration SHORT_LOSS = Duration.ofSeconds(1);
@@ -77,7 +78,7 @@ final class SilentLeaderST {
             assertThat(log).contains(FOLLOWER_LEAVES);
             assertThat(log.substring(log.indexOf(FOLLOWER_LEAVES)))
                     .as("no wait for a snapshot")
-                    .doesNotContain("Snapshotting");
+                    .doesNotContain(LogSentence.SNAPSHOT.text());
             await().until(() -> ensemble.log(leader).contains(LEADER_STEPS_DOWN));
         } catch (NetworkUnavailable e) {
             abort(e.getMessage());

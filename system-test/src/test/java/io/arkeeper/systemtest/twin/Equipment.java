@@ -17,7 +17,13 @@ import java.util.Map;
  * @param chart of the same commit
  */
 record Equipment(
-        Kind kind, Path home, Path chart, NamespaceNetwork network, FailingDisk disk, Breakpoints breakpoints, SlowFsync fsync) {
+        Kind kind,
+        Path home,
+        Path chart,
+        NamespaceNetwork network,
+        FailingDisk disk,
+        Breakpoints breakpoints,
+        SlowFsync fsync) {
 
     enum Kind {
         MEMBERS,

@@ -3,6 +3,7 @@ package io.arkeeper.systemtest.twin;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.twin.Effects.Unreplicated;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,10 +22,6 @@ import org.apache.zookeeper.server.util.ZxidUtils;
 
 /** One run of a {@link Scenario} on one side, from the start of its clients to the {@link Effects}. */
 final class Observation implements AutoCloseable {
-
-    // Both kinds of server log these in ZooKeeper's class Learner.
-    private static final String FULL_COPY = "Getting a snapshot from leader";
-    private static final String TRUNCATION = "Truncating log to get in sync with the leader";
 
     private static final Duration TAIL_INTERVAL = Duration.ofMillis(20);
     private static final int SESSION_MILLIS = 30_000;
@@ -53,8 +50,8 @@ final class Observation implements AutoCloseable {
             client.create(parent, new byte[0], OPEN_ACL_UNSAFE, PERSISTENT, created);
             firstZxid = created.getCzxid();
         }
-        fullCopiesBefore = logged(FULL_COPY);
-        truncationsBefore = logged(TRUNCATION);
+        fullCopiesBefore = logged(LogSentence.FULL_COPY);
+        truncationsBefore = logged(LogSentence.TRUNCATION);
         ofLeader = new LogTail(side.node(Role.LEADER).files(), firstZxid);
     }
 
@@ -103,8 +100,8 @@ final class Observation implements AutoCloseable {
                     checked,
                     lost.size(),
                     hadElection,
-                    logged(FULL_COPY) - fullCopiesBefore,
-                    logged(TRUNCATION) - truncationsBefore,
+                    logged(LogSentence.FULL_COPY) - fullCopiesBefore,
+                    logged(LogSentence.TRUNCATION) - truncationsBefore,
                     hadElection ? unreplicated(pausedAt) : Optional.empty());
             ZKUtil.deleteRecursive(client, parent, DELETES_A_BATCH); // a full copy would take longer with each run
             return effects;
@@ -127,11 +124,11 @@ final class Observation implements AutoCloseable {
                         Duration.between(pausedAt, further.firstEntry().getValue())));
     }
 
-    private int logged(String message) throws IOException {
+    private int logged(LogSentence sentence) throws IOException {
         int count = 0;
         for (Node node : side.nodes()) {
             count += Math.toIntExact(Files.readAllLines(side.log(node.pod())).stream()
-                    .filter(line -> line.contains(message))
+                    .filter(line -> line.contains(sentence.text()))
                     .count());
         }
         return count;

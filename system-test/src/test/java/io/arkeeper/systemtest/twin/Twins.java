@@ -28,8 +28,9 @@ final class Twins implements AutoCloseable {
     /** For members, before they count as worse: a busy machine, and a restart by the liveness probe, take their time. */
     private static final Duration FURTHER_PATIENCE = Duration.ofSeconds(135);
 
-    private final Optional<Path> release =
-            Optional.ofNullable(System.getProperty("twin.release")).filter(path -> !path.isEmpty()).map(Path::of);
+    private final Optional<Path> release = Optional.ofNullable(System.getProperty("twin.release"))
+            .filter(path -> !path.isEmpty())
+            .map(Path::of);
     private final NamespaceNetwork network;
     private final Path work;
     private final Equipment ofMembers;

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.arkeeper.core.database.Zxid;
 import io.arkeeper.core.io.Directories;
 import io.arkeeper.systemtest.harness.FrozenProcesses;
+import io.arkeeper.systemtest.harness.LogSentence;
 import io.arkeeper.systemtest.harness.TestEnsemble;
 import io.arkeeper.systemtest.harness.ZnodeDump;
 import java.io.IOException;
@@ -38,8 +39,8 @@ final class VolumeHistory {
     private static final int FEW = 20;
     private static final int ATTEMPTS = 3;
     private static final int LONG_SESSION_MS = 40_000; // its expiry would be a transaction
-    private static final String TRUNCATION = "Truncating log to get in sync with the leader";
-    private static final String FULL_SYNC = "Getting a snapshot from leader";
+    private static final String TRUNCATION = LogSentence.TRUNCATION.text();
+    private static final String FULL_SYNC = LogSentence.FULL_COPY.text();
 
     /** Something that happens while all servers are down. */
     interface Step {

@@ -191,6 +191,8 @@ final class OldVolumesST {
                         .anySatisfy(pod -> assertThat(ensemble.ask(pod).flatMap(MemberReport::lostWrites))
                                 .hasValueSatisfying(
                                         loss -> assertThat(loss.upTo()).isGreaterThanOrEqualTo(recorded.zxid()))));
+        await().atMost(TestEnsemble.DEADLINE)
+                .until(() -> ensemble.names().stream().anyMatch(ensemble::hasReportedLostWrites));
         assertThat(new LocalShell(root).run("arkeeper doctor zk || true")).contains("gone back in time");
     }
 

@@ -98,7 +98,8 @@ public final class OutcomeLog implements TestExecutionListener {
     }
 
     private void add(TestIdentifier test, Kind kind, String reason) {
-        if (classes.get(classOf(test)) instanceof Begun begun) {
+        Begun begun = classes.get(classOf(test));
+        if (begun != null) {
             begun.run().outcomes().add(new Outcome(kind, test.getUniqueId(), name(test), reason.strip()));
         }
     }

@@ -1,6 +1,7 @@
 package io.arkeeper.cli.operation.adopt;
 
-import io.arkeeper.bundle.TextFile;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arkeeper.core.InvalidSetting;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;
@@ -94,19 +95,16 @@ public final class OldCredentialFiles {
         return tokens;
     }
 
+    /** As the old server reads it, so a comment in another encoding does no harm. */
     private String text(String key) {
-        return TextFile.decode(path(key), file(key));
-    }
-
-    private String path(String key) {
-        return settings.text(key)
-                .orElseThrow(() -> new InvalidSetting(
-                        "the old servers use TLS or SASL between them, and their settings lack %s; add it"
-                                .formatted(key)));
+        return new String(file(key), UTF_8).replaceFirst("^\\uFEFF", "");
     }
 
     private byte[] file(String key) {
-        String path = path(key);
+        String path = settings.text(key)
+                .orElseThrow(() -> new InvalidSetting(
+                        "the old servers use TLS or SASL between them, and their settings lack %s; add it"
+                                .formatted(key)));
         try {
             byte[] bytes = source.read(path);
             if (bytes.length > LONGEST) {

@@ -3,6 +3,7 @@ package io.arkeeper.cli.operation.adopt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.security.auth.login.ConfigFile;
 import io.arkeeper.core.adopt.FollowOrder;
 import io.arkeeper.core.adopt.OldCredentials;
 import io.arkeeper.core.adopt.OldSettings;
@@ -37,22 +38,26 @@ final class OutsideServersTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void findsTheLoginOfLearners(String encoding) throws IOException {
         Files.writeString(root.resolve("jaas.conf"), """
-                \uFEFFClient { a.Module required username="client" password="other"; };
+                Client { a.Module required username="client" password="other"; };
                 // QuorumLearner { a.Module required username="former" password="other"; };
                 QuorumLearner { a.Module required username=peer_1 password="密码 }; //"; };
-                """, Charset.forName(encoding));
+                """);
         assertThat(order("\uFEFF" + SASL, encoding).credentials().login())
                 .contains(new OldCredentials.Login("peer_1", "密码 }; //"));
     }
 
     @Test
-    void aPasswordInAnotherEncodingIsNotMisread() throws IOException {
-        Files.writeString(
-                root.resolve("jaas.conf"),
-                "QuorumLearner { a.Module required username=peer password=\"Zürich\"; };",
-                Charset.forName("windows-1252"));
+    void aFileInAnotherEncodingGivesThePasswordThatTheOldServersRead() throws IOException {
+        Path file = Files.writeString(root.resolve("jaas.conf"), """
+                // 集群内部认证
+                QuorumLearner { a.Module required username=peer password="密码"; };
+                """, Charset.forName("GBK"));
+        String ofTheJdk = (String) new ConfigFile(file.toUri())
+                .getAppConfigurationEntry("QuorumLearner")[0]
+                .getOptions()
+                .get("password");
 
-        assertThatThrownBy(() -> order(SASL, "UTF-8")).hasMessageContaining("jaas.conf is not UTF-8 text");
+        assertThat(order(SASL, "UTF-8").credentials().login()).contains(new OldCredentials.Login("peer", ofTheJdk));
     }
 
     @Test

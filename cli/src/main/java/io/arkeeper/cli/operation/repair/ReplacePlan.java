@@ -23,8 +23,6 @@ import java.util.stream.Collectors;
 
 /** Decides what {@code member replace} does next, from the present state alone, so that it can be run again. */
 final class ReplacePlan {
-    private static final String OUT_OF_SERVICE =
-            "kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
     private static final int HAS_OUT_OF_SERVICE = 26; // the first minor version of Kubernetes with it by default
 
     private final EnsembleSnapshot snapshot;
@@ -170,8 +168,8 @@ final class ReplacePlan {
     private String atOnce(String node) {
         return KubernetesVersion.minor(facts.kubernetes()).orElse(HAS_OUT_OF_SERVICE) < HAS_OUT_OF_SERVICE
                 ? ""
-                : "; at once after `%s`, which is safe only if the node is off"
-                        .formatted(OUT_OF_SERVICE.formatted(node));
+                : "; at once after `kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`, which is safe only if the node is off"
+                        .formatted(node);
     }
 
     private String givingUp(Volume volume) {

@@ -154,9 +154,10 @@ final class EverythingTest {
     }
 
     private static String source(String test) {
-        try (Stream<Path> files =
-                Stream.concat(Files.walk(Path.of("src/test/java")), Files.walk(Path.of("../cli/src/test/java")))) {
-            return files.filter(file -> file.endsWith(test + ".java"))
+        try (Stream<Path> here = Files.walk(Path.of("src/test/java"));
+                Stream<Path> inCli = Files.walk(Path.of("../cli/src/test/java"))) {
+            return Stream.concat(here, inCli)
+                    .filter(file -> file.endsWith(test + ".java"))
                     .map(EverythingTest::read)
                     .map(EverythingTest::withItsPage)
                     .findFirst()

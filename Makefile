@@ -79,7 +79,7 @@ twin: ## Disturb members and plain servers alike: MINUTES=60 SEED=1
 	@SEED=$(SEED) CASES='$(CASES)' TIMES=$(TIMES) RELEASE=$(RELEASE) scripts/twin $(MINUTES)
 
 verify-release: ## Run or resume all tests of a release; HOURS=no is shorter
-	@scripts/verify-release
+	@exec scripts/verify-release
 
 release: ## Build what is published: KEY=FILE FOLDER=release
 	@scripts/release

@@ -630,10 +630,30 @@
             <id>cluster</id>
             <properties>
                 <test.unit.tags>cluster</test.unit.tags>
-                <!-- `scripts/test-cluster` runs RegistryIT after all others. -->
-                <test.it.classes>**/*IT.java, !**/RegistryIT.java</test.it.classes>
-                <test.it.tags>cluster</test.it.tags>
+                <test.it.classes>**/*IT.java</test.it.classes>
+                <test.it.tags>cluster &amp; !last</test.it.tags>
             </properties>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-failsafe-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>last</id>
+                                    <goals>
+                                        <goal>integration-test</goal>
+                                    </goals>
+                                    <configuration>
+                                        <groups>last</groups>
+                                    </configuration>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
         </profile>
         <profile>
             <!-- -Dtest=NAME runs only that test, of any tier and in whichever module has it. -->

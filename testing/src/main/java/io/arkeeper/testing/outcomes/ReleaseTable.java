@@ -22,7 +22,7 @@ public final class ReleaseTable {
     private static final int BUDGET_MINUTES = 180;
     private static final Set<String> OUTSIDE_THE_BUDGET = Set.of("soak", "twin");
 
-    /** @param result "passed", "failed", "stopped", or "skipped" with its reason */
+    /** @param result "passed", "failed", "stopped", "not run", or "skipped" with its reason */
     private record Attempt(String step, String result, long seconds) {
 
         static Attempt parse(String line) {

@@ -71,11 +71,21 @@ final class VerifyReleaseTest {
     }
 
     @Test
+    void eachStepGetsTheExpectedSkipsOfCi_andNoChoiceOfTests() {
+        assertThat(
+                        bash("TESTS=TlsIT AT=test-cluster DO='echo \"[${TESTS-}] $ARKEEPER_TEST_EXPECTED_SKIPS\"' scripts/verify-release")
+                                .output())
+                .containsPattern("\\[] /.*/checkout/.ci/expected-skips\n");
+    }
+
+    @Test
     void itResumesAfterAStop() throws IOException {
-        Tool.Result stopped = bash("AT=test-long DO='kill 0' setsid --wait scripts/verify-release");
+        Tool.Result stopped = bash("""
+                AT=test-long DO='trap "echo cleaned up; exit" TERM; kill $MAIN; sleep 600 & wait' MAIN=$$ exec scripts/verify-release
+                """);
 
         assertThat(stopped.exitCode()).as(stopped.output()).isNotZero();
-        assertThat(stopped.output()).contains("| long | stopped |");
+        assertThat(stopped.output()).containsSubsequence("cleaned up", "| long | stopped |", "| cluster | not run |");
         assertThat(takeCalls()).endsWith("test-long");
 
         assertThat(bash("scripts/verify-release").output()).contains("| long | passed |");
@@ -115,7 +125,7 @@ final class VerifyReleaseTest {
                 .contains("no commit");
         assertThat(takeCalls()).containsExactly("try", "test");
 
-        bash("rm New.java; scripts/verify-release");
+        assertThat(bash("rm New.java; scripts/verify-release").output()).contains("| quick | passed when repeated |");
         assertThat(takeCalls()).startsWith("test");
     }
 

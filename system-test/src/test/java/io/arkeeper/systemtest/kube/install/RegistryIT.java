@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * </ul>
  */
 @Tag("cluster")
+@Tag("last") // afterwards the nodes refuse the image to pods without a pull secret
 final class RegistryIT {
 
     private static final String RELEASE = "pulled";

@@ -2,6 +2,7 @@ package io.arkeeper.member.backup.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpServer;
@@ -19,14 +20,14 @@ import org.junit.jupiter.api.Test;
 final class LiveKindsTest {
 
     @Test
-    void theRequestKeepsItsJson_andAMemberWithoutTheRouteGivesNoKinds() throws IOException {
+    void theRequestKeepsItsJson_andARefusalIsAnError() throws IOException {
         List<Map<String, Object>> requests = new CopyOnWriteArrayList<>();
         HttpServer member = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         member.start();
         try {
             LiveKinds kinds = new LiveKinds(
                     new ControlPort("127.0.0.1:" + member.getAddress().getPort()));
-            assertThat(kinds.of(List.of("/a"))).isEmpty();
+            assertThatThrownBy(() -> kinds.of(List.of("/a"))).hasMessageStartingWith("HTTP 404");
 
             member.createContext("/data/owners", exchange -> {
                 requests.add(JSON.std.mapFrom(exchange.getRequestBody()));

@@ -13,7 +13,6 @@ import io.arkeeper.core.report.BackupReport;
 import io.arkeeper.core.report.MemberReport;
 import io.arkeeper.systemtest.harness.LocalShell;
 import io.arkeeper.systemtest.harness.ReleasedMember;
-import io.arkeeper.systemtest.upgrade.ReleaseUpgradeST;
 import io.arkeeper.testing.SessionSocket;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -150,12 +149,11 @@ final class HistoryST {
     @Test
     @Tag("internet") // fetches the libraries of the released member
     void clientsAreFollowedThroughMovesAndElections_besideReleasedMembers() throws Exception {
-        ReleasedMember version = ReleasedMember.of(ReleaseUpgradeST.V0_1_0, home);
+        ReleasedMember version = ReleasedMember.last(home);
         shell = new LocalShell(root, home);
         shell.up("");
         shell.run("arkeeper backup now");
         create(new SessionSocket(server(leader()), "127.0.0.10"), "/released").close();
-        assertThat(shell.run(ExitCode.BAD_INPUT, "arkeeper history /")).contains("upgrade the release");
 
         MemberReport released = leader();
         version.upgrade();
@@ -190,13 +188,13 @@ final class HistoryST {
                 .map(change -> change.requiredText("path") + " "
                         + change.tree("client").text("address").orElse("-"))
                 .containsExactly(
-                        "/released -",
+                        "/released 127.0.0.10",
                         "/atReleasedFollower 127.0.0.11",
                         "/atLeader 127.0.0.12",
                         "/back 127.0.0.13",
                         "/beforeElection 127.0.0.14",
                         "/afterElection 127.0.0.14",
-                        "/rolledBack -");
+                        "/rolledBack 127.0.0.15");
     }
 
     private MemberReport leader() {

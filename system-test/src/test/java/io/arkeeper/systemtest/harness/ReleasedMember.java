@@ -27,6 +27,14 @@ public final class ReleasedMember {
         this.home = home;
     }
 
+    /** The release from which users upgrade. */
+    public static ReleasedMember last(Path home) throws IOException {
+        return of(
+                Files.readString(Checkout.root().resolve("scripts/last-release"))
+                        .strip(),
+                home);
+    }
+
     /** Built from the checkout's history; the test is skipped where that history lacks the commit. */
     public static ReleasedMember of(String commit, Path home) throws IOException {
         Path checkout = Checkout.root();

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code ./arkeeper} starts after a build. It ignores failures of these programs, so only their files show one. */
-@Tag("long")
 final class FirstLaunchIT {
 
     private static final Path BUILT = Path.of("..").toAbsolutePath().normalize();

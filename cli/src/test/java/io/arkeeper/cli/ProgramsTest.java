@@ -47,7 +47,8 @@ final class ProgramsTest {
     void eachProgramIsListed() throws IOException {
         List<String> programs = new ArrayList<>();
         try (Stream<Path> modules = Files.list(Path.of(".."))) {
-            for (Path sources : modules.map(module -> module.resolve("src/main/java/io/arkeeper"))
+            for (Path sources : modules.filter(module -> !module.endsWith("testing"))
+.map(module -> module.resolve("src/main/java/io/arkeeper"))
                     .filter(Files::isDirectory)
                     .toList()) {
                 programs.addAll(mainClasses(sources));

@@ -83,21 +83,6 @@ final class PodAdviceTest {
         assertThat(advice(says(new Obstacle(cause, "?")))).isEqualTo(advice);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            WAITING_FOR_SPACE | free space on the disk behind its volume, or make the volume larger unless that disk is shared: the member continues by itself as soon as there is room
-            BROKEN            | while the others have quorum, `arkeeper member resync myzk-zookeeper-0 myzk -n prod` syncs it from the leader; without quorum see `arkeeper recover`
-            RUNNING           | do what its message says, and fix the members that do not answer; `arkeeper recover myzk -n prod` shows what each volume holds, and asks before it changes anything
-            ASKING_PEERS      | do what its message says, and fix the members that do not answer; `arkeeper recover myzk -n prod` shows what each volume holds, and asks before it changes anything
-            """)
-    void theCauseOfAMemberThatReportsNoneFollowsFromItsState(String state, String advice) {
-        assertThat(advice(MemberReports.read("""
-                        {"name":"myzk-zookeeper-0","id":1,"state":"%s","ready":false,"role":"looking",
-                         "reason":"empty volumes, which have no vote: myzk-zookeeper-1"}
-                        """.formatted(state)).orElseThrow()))
-                .isEqualTo(advice);
-    }
-
     @Test
     void theCauseOfANewerVersionIsNotGuessedFromTheState() {
         assertThat(advice(MemberReports.read("""

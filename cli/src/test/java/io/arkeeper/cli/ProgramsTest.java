@@ -48,7 +48,7 @@ final class ProgramsTest {
         List<String> programs = new ArrayList<>();
         try (Stream<Path> modules = Files.list(Path.of(".."))) {
             for (Path sources : modules.filter(module -> !module.endsWith("testing"))
-.map(module -> module.resolve("src/main/java/io/arkeeper"))
+                    .map(module -> module.resolve("src/main/java/io/arkeeper"))
                     .filter(Files::isDirectory)
                     .toList()) {
                 programs.addAll(mainClasses(sources));

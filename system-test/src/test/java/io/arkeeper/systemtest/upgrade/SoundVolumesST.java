@@ -39,6 +39,7 @@ final class SoundVolumesST {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = "3.4.14")
     void ofPlainZooKeeper(String version) throws Exception {
         try (OldEnsemble old = new OldEnsemble(root, version, EarlierServers.ALL)) {
@@ -61,6 +62,7 @@ final class SoundVolumesST {
 
     /** The release leaves those notes of this build that it does not know as they were. */
     @Test
+    @Tag("long")
     @Tag("internet")
     void afterARollback() throws Exception {
         ReleasedMember member = ReleasedMember.last(home);

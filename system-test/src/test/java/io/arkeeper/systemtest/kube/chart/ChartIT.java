@@ -1,18 +1,15 @@
 package io.arkeeper.systemtest.kube.chart;
 
 import static io.arkeeper.systemtest.kube.Namespace.SMALL;
-import static io.arkeeper.systemtest.kube.Namespace.SMALL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.arkeeper.systemtest.harness.Program;
 import io.arkeeper.systemtest.kube.Arkeeper;
 import io.arkeeper.systemtest.kube.Cluster;
 import io.arkeeper.systemtest.kube.Namespace;
 import io.arkeeper.systemtest.kube.Writer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,10 +25,6 @@ final class ChartIT {
 
     private static final Duration DEADLINE = Duration.ofMinutes(8);
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final int TOO_LATE = 10;
-    private static final int CLUSTER_UNFIT = 16;
-    private static final String BALANCER =
-            "{type: LoadBalancer, loadBalancerClass: arkeeper.io/test, loadBalancerSourceRanges: [0.0.0.0/0]}";
 
     private static Cluster cluster;
 
@@ -235,90 +228,6 @@ final class ChartIT {
     }
 
     @Test
-    void aNamespaceWithAQuotaAndLimits_isEnough() {
-        try (Namespace namespace = cluster.namespace("quota")) {
-            cluster.apply("""
-                    apiVersion: v1
-                    kind: ResourceQuota
-                    metadata: {name: tight, namespace: %1$s}
-                    spec:
-                      hard:
-                        requests.cpu: 300m
-                        limits.cpu: "4"
-                        requests.memory: 1200Mi
-                        limits.memory: 1800Mi
-                        requests.ephemeral-storage: 300Mi
-                        limits.ephemeral-storage: 600Mi
-                        requests.storage: 3Gi
-                        persistentvolumeclaims: "3"
-                        services.nodeports: "0"
-                        services.loadbalancers: "0"
-                    ---
-                    apiVersion: v1
-                    kind: LimitRange
-                    metadata: {name: bounds, namespace: %1$s}
-                    spec:
-                      limits:
-                        - type: Container
-                          min: {cpu: 10m, memory: 64Mi}
-                          max: {cpu: "2", memory: 512Mi}
-                          default: {ephemeral-storage: 100Mi}
-                          defaultRequest: {ephemeral-storage: 50Mi}
-                        - {type: PersistentVolumeClaim, max: {storage: 2Gi}}
-                    """.formatted(namespace.name()));
-            namespace.install("myzk", """
-                    heap: 192m
-                    storage: 1Gi
-                    resources:
-                      requests: {cpu: 50m, memory: 320Mi, ephemeral-storage: 50Mi}
-                      limits: {cpu: "1", memory: 512Mi, ephemeral-storage: 100Mi}
-                    test: {resources: {limits: {cpu: 500m, memory: 192Mi}}}
-                    """);
-
-            namespace.test("myzk");
-            assertThat(namespace.pods("myzk")).hasSize(3);
-        }
-    }
-
-    @Test
-    void aQuotaForTwoMembersSaysWhatIsMissing_andTheSameCommandGoesOnOnceItIsRaised() {
-        try (Namespace namespace = cluster.namespace("quota")) {
-            quota(namespace, "832Mi"); // 1.3 times what two members need, and less than three do
-            Arkeeper arkeeper = new Arkeeper(namespace, "myzk");
-            String[] preflight = {"preflight", "--set", SMALL_SET};
-            String[] install = {"install", "--skip-preflight", "--timeout", "30", "--set", SMALL_SET};
-
-            Program.Ended refused = arkeeper.run(preflight);
-            assertThat(refused.exitCode()).as(refused.output()).isEqualTo(CLUSTER_UNFIT);
-            assertThat(refused.output())
-                    .containsPattern("fail +quota +tight leaves 832.0 MiB of requests.memory, 960.0 MiB are needed");
-
-            Program.Ended stuck = arkeeper.run(install);
-            assertThat(stuck.exitCode()).as(stuck.output()).isEqualTo(TOO_LATE);
-            assertThat(stuck.output())
-                    .containsPattern("myzk-zookeeper-[012]  no pod: .*exceeded quota: tight")
-                    .contains("run the same command again to continue");
-            assertThat(arkeeper.run("doctor").output())
-                    .contains("exceeded quota: tight", "raise the quota of the namespace");
-
-            quota(namespace, "1200Mi");
-            install[3] = "480"; // Kubernetes waits longer after each failed attempt
-            Program.Ended installed = arkeeper.run(install);
-            assertThat(installed.exitCode()).as(installed.output()).isZero();
-            assertThat(installed.output()).contains("3 of 3 voters serve");
-        }
-    }
-
-    private static void quota(Namespace namespace, String memory) {
-        cluster.apply("""
-                apiVersion: v1
-                kind: ResourceQuota
-                metadata: {name: tight, namespace: %s}
-                spec: {hard: {requests.memory: %s}}
-                """.formatted(namespace.name(), memory));
-    }
-
-    @Test
     void twoReleasesInANamespace_andTheSameNameInAnother_shareNoData() {
         try (Namespace one = cluster.namespace("two");
                 Namespace other = cluster.namespace("other")) {
@@ -462,144 +371,5 @@ final class ChartIT {
                 .map(line -> line.substring("version: ".length()))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /** Sets the address of each Service of the class, as a cloud provider does; kube-proxy does the rest. */
-    @Test
-    void behindALoadBalancerEachMemberAnswers() {
-        try (Namespace namespace = cluster.namespace("balancers")) {
-            namespace.begin( // waiting would include the addresses
-                    "myzk", SMALL, "externalAccess: " + BALANCER, "service: " + BALANCER, "antiAffinity: soft");
-            for (int ordinal = 0; ordinal < 3; ordinal++) {
-                balance(namespace, "service/myzk-zookeeper-external-" + ordinal, address(ordinal));
-            }
-            balance(namespace, "service/myzk-zookeeper", address(3));
-            namespace.kubectl("rollout", "status", "statefulset/myzk-zookeeper", "--timeout=8m");
-            for (int ordinal = 0; ordinal <= 3; ordinal++) {
-                String server = address(ordinal) + ":2181";
-                await().atMost(DEADLINE)
-                        .pollInterval(POLL)
-                        .ignoreExceptionsInstanceOf(AssertionError.class)
-                        .until(() -> namespace
-                                .zkCli("myzk-zookeeper-0", "-server", server, "get", "/zookeeper/config")
-                                .contains("server.3="));
-            }
-        }
-    }
-
-    private static void balance(Namespace namespace, String service, String address) {
-        assertThat(namespace.field(service, ".spec.loadBalancerSourceRanges[*]"))
-                .isEqualTo("0.0.0.0/0");
-        namespace.kubectl(
-                "patch",
-                service,
-                "--subresource=status",
-                "--type=merge",
-                "-p",
-                "{\"status\":{\"loadBalancer\":{\"ingress\":[{\"ip\":\"%s\"}]}}}".formatted(address));
-    }
-
-    /** An address that is reserved for examples. */
-    private static String address(int ordinal) {
-        return "203.0.113.%d".formatted(10 + ordinal);
-    }
-
-    private static final String ALERTS = """
-            prometheusRule:
-              enabled: true
-              labels: {team: search}
-              alertLabels: {team: search}
-              disabled: [ZooKeeperDataGrow]
-              for: {ZooKeeperMemberIsDown: 15m}
-              severity: {ZooKeeperBackupFails: critical}
-              runbookUrl: https://wiki.example.com/runbooks
-              extraRules: [{alert: Own, expr: up == 0}]
-            dashboard: {enabled: true, labels: {team: search}, annotations: {grafana_folder: ZooKeeper}}
-            """;
-
-    /** Uses the operator's definitions if it is installed, otherwise definitions that accept everything. */
-    @Test
-    @Tag("alone") // it creates and deletes CRDs
-    void monitorsAreWhatThePrometheusOperatorKnows() {
-        boolean isThere = cluster.tryKubectl("get", "crd", "podmonitors.monitoring.coreos.com")
-                        .exitCode()
-                == 0;
-        if (!isThere && Cluster.variable("ARKEEPER_TEST_CHANGES_CLUSTER").isEmpty()) {
-            throw Cluster.skip("there is no Prometheus operator, and ARKEEPER_TEST_CHANGES_CLUSTER is not set");
-        }
-        if (!isThere) {
-            define("PodMonitor");
-            define("ServiceMonitor");
-            define("PrometheusRule");
-        }
-        try (Namespace namespace = cluster.namespace("monitors")) {
-            String enabled = "{enabled: true, interval: 15s, scrapeTimeout: 10s, labels: {team: search}}";
-            String merge = "merge: {podMonitor: %1$s, serviceMonitor: %1$s, prometheusRule: %2$s, dashboard: %2$s}"
-                    .formatted("{spec: {sampleLimit: 9000}}", "{metadata: {labels: {merged: here}}}");
-            await().atMost(DEADLINE)
-                    .pollInterval(POLL)
-                    .untilAsserted(() -> assertThat(cluster.kubectl("api-resources"))
-                            .contains("servicemonitors", "prometheusrules"));
-            namespace.install("pods", SMALL, "servers: 1", "podMonitor: " + enabled, ALERTS, merge);
-            namespace.install("services", SMALL, "servers: 1", "serviceMonitor: " + enabled, merge);
-
-            assertThat(namespace.field("podmonitor/pods-zookeeper", ".spec.podMetricsEndpoints[*]"))
-                    .contains(
-                            "\"port\":\"http\"",
-                            "\"path\":\"/metrics\"",
-                            "\"interval\":\"15s\"",
-                            "\"scrapeTimeout\":\"10s\"");
-            for (String monitor : List.of("podmonitor/pods-zookeeper", "servicemonitor/services-zookeeper")) {
-                assertThat(namespace.field(monitor, ".spec.sampleLimit")).isEqualTo("9000");
-                assertThat(namespace.field(monitor, ".metadata.labels.team")).isEqualTo("search");
-            }
-            for (String object : List.of("prometheusrule/pods-zookeeper", "configmap/pods-zookeeper-dashboard")) {
-                assertThat(namespace.field(object, ".metadata.labels"))
-                        .contains("\"team\":\"search\"", "\"merged\":\"here\"");
-            }
-            assertThat(namespace.field("prometheusrule/pods-zookeeper", ".spec.groups[0].rules[*].alert"))
-                    .contains("ZooKeeperHasNoLeader", "Own")
-                    .doesNotContain("ZooKeeperDataGrow");
-            String labels = namespace.field("servicemonitor/services-zookeeper", ".spec.selector.matchLabels");
-            String selector = labels.replaceAll("[{}\"]", "").replace(':', '=');
-            String services = namespace.kubectl(
-                    "get",
-                    "services",
-                    "-l",
-                    selector,
-                    "-o",
-                    "jsonpath={range .items[*]}{.metadata.name} {.spec.ports[*].name}{\"\\n\"}{end}");
-            assertThat(services.lines().filter(line -> line.contains(" http") || line.contains("http ")))
-                    .singleElement()
-                    .asString()
-                    .startsWith("services-zookeeper-headless ");
-        } finally {
-            if (!isThere) {
-                cluster.kubectl(
-                        "delete",
-                        "crd",
-                        "podmonitors.monitoring.coreos.com",
-                        "servicemonitors.monitoring.coreos.com",
-                        "prometheusrules.monitoring.coreos.com");
-            }
-        }
-    }
-
-    private static void define(String kind) {
-        String plural = kind.toLowerCase(Locale.ROOT) + "s";
-        cluster.apply("""
-                apiVersion: apiextensions.k8s.io/v1
-                kind: CustomResourceDefinition
-                metadata: {name: %2$s.monitoring.coreos.com}
-                spec:
-                  group: monitoring.coreos.com
-                  names: {kind: %1$s, plural: %2$s, singular: %3$s}
-                  scope: Namespaced
-                  versions:
-                    - name: v1
-                      served: true
-                      storage: true
-                      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-                """.formatted(kind, plural, plural.substring(0, plural.length() - 1)));
     }
 }

@@ -43,6 +43,7 @@ final class OldMembersTest {
                 "member replace 1 --yes",
                 "drill --yes",
                 "drill --load --for 1",
+                "application list",
                 "zk -- create /a"
             })
     void aCommandNamesEachOldMemberAndTheStep_andChangesNothing(String line) throws IOException {
@@ -76,14 +77,25 @@ final class OldMembersTest {
         assertThat(run("zk -- create /a").exitCode()).isEqualTo(ExitCode.OK);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"status", "doctor", "report --file FOLDER/report.tar.gz"})
-    void aCommandThatOnlyReadsStillWorks(String line) {
+    @Test
+    void statusStillWorks_andDoctorNamesThem() {
+        assertThat(run("doctor").out()).doesNotContain("older than");
         runs(0, "0.1.0");
 
-        Run run = run(line);
+        assertThat(run("status").exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(run("doctor").out())
+                .contains("These members are older than 0.6.0: myzk-zookeeper-0 (0.1.0).", "upgrade to 0.6.0 first");
+    }
 
-        assertThat(run.err()).isEmpty();
-        assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    /** Members of 0.2.0 show the password of a digest login without a colon as its user. */
+    @Test
+    void noReportIsWritten() {
+        runs(1, "0.2.0");
+
+        Run run = run("report --file FOLDER/report.tar.gz");
+
+        assertThat(run.err()).contains("older than 0.6.0: myzk-zookeeper-1 (0.2.0)");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(state).isDirectoryNotContaining("glob:**report*");
     }
 }

@@ -77,6 +77,7 @@ public enum FindingCode implements Labelled {
     ACLS_SKIPPED(Severity.WARNING),
     LOOPBACK_OPEN(Severity.WARNING),
     BACKUP(Severity.WARNING),
+    OLD_MEMBERS(Severity.WARNING),
     NOT_MONITORED(Severity.WARNING),
     EDITED(Severity.WARNING),
     UNUSED_CLAIMS(Severity.INFO);

@@ -2,6 +2,7 @@ package io.arkeeper.cli.ensemble.doctor;
 
 import io.arkeeper.cli.ensemble.health.EnsembleHealth;
 import io.arkeeper.cli.ensemble.health.MembershipChange;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.ensemble.health.Split;
 import io.arkeeper.cli.ensemble.health.UnansweredVoters;
 import io.arkeeper.cli.text.Plural;
@@ -52,6 +53,9 @@ public final class MemberChecks {
                         "wait while members join or leave; `status --watch` shows the progress"))
                 .ifPresent(findings::add);
         ensembles(members).ifPresent(findings::add);
+        OldMembers.sentence(members.values())
+                .map(old -> FindingCode.OLD_MEMBERS.found("These " + old + ".", OldMembers.ADVICE))
+                .ifPresent(findings::add);
         health.leader().flatMap(MemberReport::backup).stream()
                 .flatMap(backup -> backup.warnings().stream())
                 .forEach(

@@ -4,6 +4,7 @@ import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.TreeFit;
 import io.arkeeper.cli.ensemble.Wait;
 import io.arkeeper.cli.ensemble.health.EnsembleHealth;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;
@@ -82,6 +83,7 @@ public final class Adoption {
             if (state.isSwitched()) {
                 return false;
             }
+            OldMembers.refuse(state.reports().values());
             if (state.hasOwnData() && state.reports().size() == state.pods().size()) {
                 throw new CommandFailure(
                         ExitCode.ALREADY_RUNNING,

@@ -1,7 +1,7 @@
 package io.arkeeper.cli.operation.backup;
 
 import io.arkeeper.cli.ensemble.Ensemble;
-import io.arkeeper.cli.ensemble.OldMembers;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;

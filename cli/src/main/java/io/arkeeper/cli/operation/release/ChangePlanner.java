@@ -1,7 +1,7 @@
 package io.arkeeper.cli.operation.release;
 
-import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.Wait;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.helm.ChartRenderer;

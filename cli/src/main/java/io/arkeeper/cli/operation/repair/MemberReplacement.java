@@ -1,9 +1,9 @@
 package io.arkeeper.cli.operation.repair;
 
 import io.arkeeper.cli.ensemble.EnsembleState;
-import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.ReleaseName;
 import io.arkeeper.cli.ensemble.Wait;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.kube.Connection;

@@ -2,8 +2,8 @@ package io.arkeeper.cli.operation.repair;
 
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.HttpGet;
-import io.arkeeper.cli.ensemble.OldMembers;
 import io.arkeeper.cli.ensemble.Wait;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;

@@ -8,6 +8,7 @@ import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.doctor.Diagnosis;
 import io.arkeeper.cli.ensemble.doctor.Finding;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.operation.report.ReportResult.Missing;
 import io.arkeeper.cli.operation.top.ApplicationList;
 import io.arkeeper.cli.operation.top.LoadDoctor;
@@ -172,6 +173,7 @@ final class ReportCollector {
         String folder = "members/" + member.pod();
         String name = folder + "/state.json";
         requests.await(name, member.report()).ifPresent(report -> {
+            OldMembers.refuse(List.of(report)); // it may take a password for a user's name, which is not masked
             versions.put(
                     member.pod(),
                     "Arkeeper %s, ZooKeeper %s"

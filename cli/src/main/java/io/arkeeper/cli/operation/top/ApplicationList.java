@@ -1,6 +1,7 @@
 package io.arkeeper.cli.operation.top;
 
 import io.arkeeper.cli.ensemble.Ensemble;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.core.application.Application;
 import io.arkeeper.core.json.Json;
 import io.arkeeper.core.json.JsonObject;
@@ -26,6 +27,8 @@ public record ApplicationList(
     }
 
     public static ApplicationList of(Ensemble ensemble, List<MemberApplications> members) {
+        OldMembers.refuse(
+                members.stream().flatMap(each -> each.member().stream()).toList());
         return new MergedApplications(members, new Workloads(ensemble)).list();
     }
 

@@ -2,7 +2,7 @@ package io.arkeeper.cli.operation.transfer;
 
 import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
-import io.arkeeper.cli.ensemble.OldMembers;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.operation.Listener;

@@ -80,7 +80,8 @@ record VolumePod(Namespace namespace, ReleaseName release, StatefulSetView newSe
     /** Shows that the image can be pulled and the pod is admitted, while the old servers still serve. */
     void tryOut() throws InterruptedException {
         try {
-            run("nothing", Map.of(0, new Task(List.of(), List.of())));
+            requireComparing(run("nothing", Map.of(0, new Task(List.of(), List.of())))
+                    .get(0));
         } finally {
             removeAll();
         }
@@ -93,6 +94,16 @@ record VolumePod(Namespace namespace, ReleaseName release, StatefulSetView newSe
         check.filter(Check.Warn.class::isInstance).map(Check::sentence).ifPresent(warning);
         return check.filter(Check.Fail.class::isInstance).map(Check::sentence).stream()
                 .toList();
+    }
+
+    /** The tool of version 0.1.0 guesses where the data are, and compares nothing. */
+    static void requireComparing(Tree report) {
+        if (!report.has("version")) {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "the image is older than this command, and cannot compare the volumes with their servers; set"
+                            + " image.tag to this version's, and run the same command again");
+        }
     }
 
     /** A claim cannot be deleted while a pod names it. */

@@ -43,6 +43,7 @@ final class VolumePodIT {
 
         assertThat(process.waitFor()).as(output).isZero();
         Tree found = Trees.parse("the report", Files.readString(report));
+        VolumePod.requireComparing(found);
         assertThat(found.asMap())
                 .containsEntry("usable", true)
                 .containsEntry("differs", false)

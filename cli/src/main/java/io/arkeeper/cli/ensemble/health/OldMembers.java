@@ -1,9 +1,10 @@
-package io.arkeeper.cli.ensemble;
+package io.arkeeper.cli.ensemble.health;
 
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.core.report.MemberReport;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
  */
 public final class OldMembers {
     private static final String OLDEST = "0.6.0";
+    public static final String ADVICE = "upgrade to " + OLDEST + " first, with the bundle of that version";
     private static final Pattern BEFORE_OLDEST = Pattern.compile("0\\.[0-5]\\..*");
 
     private OldMembers() {}
@@ -24,19 +26,21 @@ public final class OldMembers {
         return member.version().filter(BEFORE_OLDEST.asMatchPredicate()).isPresent();
     }
 
-    /** @throws CommandFailure that names each of these members that is too old */
-    public static void refuse(Collection<MemberReport> members) {
+    /** Names each of these members that is too old. */
+    public static Optional<String> sentence(Collection<MemberReport> members) {
         String old = members.stream()
                 .filter(OldMembers::isOld)
                 .map(member ->
                         "%s (%s)".formatted(member.name(), member.version().orElseThrow()))
                 .sorted()
                 .collect(Collectors.joining(", "));
-        if (!old.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.BAD_INPUT,
-                    "these members are older than %s: %s; upgrade to %s first, with the bundle of that version. Nothing was changed"
-                            .formatted(OLDEST, old, OLDEST));
-        }
+        return old.isEmpty() ? Optional.empty() : Optional.of("members are older than %s: %s".formatted(OLDEST, old));
+    }
+
+    /** @throws CommandFailure if one of these members is too old */
+    public static void refuse(Collection<MemberReport> members) {
+        sentence(members).ifPresent(old -> {
+            throw new CommandFailure(ExitCode.BAD_INPUT, "these %s; %s. Nothing was changed".formatted(old, ADVICE));
+        });
     }
 }

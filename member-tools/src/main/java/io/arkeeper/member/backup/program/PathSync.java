@@ -221,18 +221,14 @@ final class PathSync {
                 : "a znode that a client changed meanwhile keeps that change";
     }
 
-    /** In parts, because the heap already holds a whole tree. Commands of version 0.1.0 get lines for people. */
+    /** In parts, because the heap already holds a whole tree. */
     <T> void show(List<T> all, Function<T, PathDifference> difference, int limit) throws IOException {
         int shown = Math.min(limit, all.size());
         for (int from = 0; from < shown; from += PER_LINE) {
             int to = Math.min(from + PER_LINE, shown);
             PathDifferences part = new PathDifferences(
                     all.subList(from, to).stream().map(difference).toList(), to == shown ? all.size() - shown : 0);
-            if (request.isTrue(PathDifferences.WANTED)) {
-                dialogue.send(ProgramLine.Kind.DIFFERENCES, JSON.std.asString(part.toMap()));
-            } else {
-                part.lines().forEach(dialogue::say);
-            }
+            dialogue.send(ProgramLine.Kind.DIFFERENCES, JSON.std.asString(part.toMap()));
         }
     }
 }

@@ -28,29 +28,20 @@ import org.junit.jupiter.api.Test;
 final class PathDialogueIT extends PathRestoreFixture {
 
     @Test
-    void differencesAreRecordsOnRequest_andOtherwiseTheSameLinesForPeople() throws Exception {
+    void differencesComeInParts_andOnlyADryRunListsAll() throws Exception {
         create("/many");
         long moment = mark();
         client.multi(IntStream.range(0, 1001)
                 .mapToObj(number -> creation("/many/" + number, CreateMode.PERSISTENT))
                 .toList());
 
-        String plain = restore("/many", moment, Map.of("dryRun", true), () -> "");
-        List<PathDifferences> all =
-                differences(restore("/many", moment, Map.of("dryRun", true, PathDifferences.WANTED, true), () -> ""));
-        List<PathDifferences> first =
-                differences(restore("/many", moment, Map.of(PathDifferences.WANTED, true), () -> ""));
+        List<PathDifferences> all = differences(restore("/many", moment, Map.of("dryRun", true), () -> ""));
+        List<PathDifferences> first = differences(restore("/many", moment, Map.of(), () -> ""));
 
         assertThat(all).extracting(PathDifferences::omitted).containsExactly(0, 0);
         assertThat(all.stream().flatMap(part -> part.listed().stream()))
                 .hasSize(1001)
                 .contains(new PathDifference(PathDifference.Kind.DELETE, "/many/7", "delete /many/7"));
-        assertThat(plain.lines())
-                .noneMatch(line -> line.startsWith("DIFFERENCES"))
-                .containsSequence(all.stream()
-                        .flatMap(part -> part.lines().stream())
-                        .map(line -> "SAY " + line)
-                        .toList());
         assertThat(first)
                 .containsExactly(new PathDifferences(all.getFirst().listed().subList(0, 50), 951));
         assertThat(client.getChildren("/many", false)).isEmpty();

@@ -36,12 +36,12 @@ final class ConnectionIT {
     }
 
     @Test
-    void aReleaseOfAnEarlierChart_keepsItsGroup() {
+    void aReleaseThatIgnoresAStoredValue_keepsItsGroup() {
         String values = "podSecurityContext: {fsGroup: 1001}";
         assertThat(render(values)).contains("fsGroup: 1001");
 
         cluster.put("/apis/apps/v1/namespaces/prod/statefulsets/myzk-zookeeper", """
-                metadata: {name: myzk-zookeeper, labels: {helm.sh/chart: zookeeper-0.3.0}}
+                metadata: {name: myzk-zookeeper, annotations: {arkeeper.io/ignored-values: podSecurityContext.fsGroup=fe675fe7}}
                 spec: {template: {metadata: {annotations: {arkeeper.io/config-checksum: a}}}}
                 """);
 

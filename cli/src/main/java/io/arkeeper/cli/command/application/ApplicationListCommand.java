@@ -25,9 +25,9 @@ import picocli.CommandLine.Mixin;
         },
         exitCodeList = {
             "0:all members have answered",
-            "2:a name, options or a kubeconfig that cannot be used",
+            "2:a name, options or a kubeconfig that cannot be used; members older than 0.6.0",
             "5:not running, or not installed",
-            "10:a member did not answer, or runs a release without applications; the responses of the others are printed"
+            "10:a member did not answer; the responses of the others are printed"
         })
 final class ApplicationListCommand extends ReleaseCommand {
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:the file was written, also if parts are missing or the ensemble is not healthy",
-            "2:the file exists; a name, options or a kubeconfig that cannot be used",
+            "2:the file exists; a name, options or a kubeconfig that cannot be used; members older than 0.6.0",
             "7:the file cannot be written"
         })
 public final class ReportCommand extends ReleaseCommand {

@@ -249,6 +249,7 @@ record VolumeMove(Move move, Optional<Integer> replicas) {
         });
         move.listener().step("checking the volumes");
         SortedMap<Integer, Tree> reports = pods(newSet(expected(claims))).run("inspect", tasks);
+        reports.values().forEach(VolumePod::requireComparing);
         reports.forEach((server, report) -> move.listener()
                 .step(String.join(", ", tasks.get(server).claims().getFirst()) + ": " + VolumePlan.sentence(report)));
         return reports;

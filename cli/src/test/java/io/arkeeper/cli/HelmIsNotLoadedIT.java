@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Helm's library has 98 MB: commands that do not need it do not load it, and no command leaves an unpacked copy. */
+@Tag("long")
 final class HelmIsNotLoadedIT {
 
     private static final Path DISTRIBUTION = Path.of("target", "dist");

@@ -230,6 +230,7 @@ final class DataPagesIT {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
             /solr/collections/books/state.json   | zlib | "replicationFactor": 2 | 78 9c
             /solr/collections/books/state.json   | zlib | 图书馆                  | 78 9c
@@ -252,6 +253,7 @@ final class DataPagesIT {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
             /dubbo/config/dubbo/dubbo.properties | gb18030      | 支付网关 | 23 20 d6 a7
             /dubbo/config/dubbo/site.properties  | windows-1252 | Zürich  | 63 69 74 79 3d 5a fc 72

@@ -55,6 +55,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications that share three members and an observer. {@code -Dapplications.seed=N} repeats a run. */
+@Tag("long")
 final class ApplicationsST {
 
     private static final long SEED = Long.getLong("applications.seed", 46);
@@ -217,7 +218,6 @@ final class ApplicationsST {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("long")
     void nothingCrossesDuringOrAfterElections(boolean stockZooKeeper) throws Exception {
         start("stockZooKeeper: " + stockZooKeeper);
         Map<String, List<Answer>> before = tree.content(address(OBSERVER));
@@ -261,7 +261,6 @@ final class ApplicationsST {
     }
 
     @Test
-    @Tag("long")
     void aQuotaHoldsForPipelinedWrites_andLeavesTheOthersAlone() throws Exception {
         start("{}");
         List<String> learners = List.of(address(ensemble.anyFollower()), address(OBSERVER));
@@ -305,7 +304,6 @@ final class ApplicationsST {
     }
 
     @Test
-    @Tag("long")
     void aPasswordChangesWithoutAFailedRequest() throws Exception {
         start("{}");
         SaslUser first = new SaslUser("kafka", PASSWORD);
@@ -346,7 +344,6 @@ final class ApplicationsST {
     }
 
     @Test
-    @Tag("long")
     void aRestoreKeepsConfinement_quotas_logins_andRemovedEntries() throws Exception {
         LocalShell shell = open(new LocalShell(root));
         Files.writeString(root.resolve("users"), "admin=%1$s\nkafka=%1$s\nclickhouse=%1$s\n".formatted(PASSWORD));

@@ -155,6 +155,7 @@ final class BackupST {
     }
 
     @Test
+    @Tag("long")
     void aFolderIsListedAndVerifiedWithoutAnEnsemble() throws Exception {
         Files.writeString(root.resolve("key"), "k".repeat(32));
         shell.up("--backup-key key --set servers=1");

@@ -96,6 +96,7 @@ final class DiskFaultsST {
 
     /** If a majority were enough to form a new ensemble, this data would be lost, see docs/design/membership.md. */
     @Test
+    @Tag("long")
     void twoWipedMembersFormNothingWhileTheOneWithTheDataIsDown() throws Exception {
         writes.close();
         ensemble.stopAll();

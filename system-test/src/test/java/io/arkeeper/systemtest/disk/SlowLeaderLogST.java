@@ -18,10 +18,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The followers commit without the leader's log, so a client can write faster than the leader's disk takes it. */
+@Tag("long")
 final class SlowLeaderLogST {
 
     private static final Duration FSYNC = Duration.ofSeconds(2);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the command says about damage that members do not heal, and that its advice works. */
+@Tag("long")
 final class HealingCommandsST {
 
     private static final String UP = "arkeeper up -d --set heap=128M --timeout ";
@@ -33,7 +34,6 @@ final class HealingCommandsST {
     private Path root;
 
     @Test
-    @Tag("long")
     void doctorNamesTheGroups_andItsAdviceShowsTheDifferenceAndEndsIt() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             MemberReport former = stoppedWithValue(shell).leader();
@@ -48,7 +48,6 @@ final class HealingCommandsST {
     }
 
     @Test
-    @Tag("long")
     void aMinorityThatIsRightRefusesClients_andTheRepairKeepsItsData() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             Stopped stopped = stoppedWithValue(shell);
@@ -74,7 +73,6 @@ final class HealingCommandsST {
     }
 
     @Test
-    @Tag("long")
     void aRightMinorityThatWinsNoElectionIsKeptByAnImport() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             Stopped stopped = stoppedWithValue(shell);
@@ -160,7 +158,6 @@ final class HealingCommandsST {
     }
 
     @Test
-    @Tag("long")
     void withoutASoundMajorityDoctorSaysWhatEachVolumeHolds() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             shell.run(UP + 300);

@@ -177,6 +177,7 @@ final class HealingWhileRunningST {
     }
 
     @Test
+    @Tag("long")
     void snapshotsPurgesAndElectionsAreNoDamage() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.started(root, 3, OFTEN + "\nextraConfig: {snapCount: 50}")) {
             for (int round = 0; round < 3; round++) {

@@ -83,6 +83,7 @@ final class LargeClientsST {
         }
 
         @Test
+        @Tag("long")
         void aClientWhoseWatchesFillTheHeapIsDisconnected_thenExpired_andOnlyThenLosesItsLock() throws Exception {
             start(1, "{}", QuickMember.DISTRIBUTION);
             List<Object> seen = new CopyOnWriteArrayList<>();

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Curator's locks and elections while growth is refused. The tests of one limit share its ensemble and its reserve. */
 @ParameterizedClass
 @EnumSource(Limit.class)
+@Tag("long")
 final class LocksAtLimitST {
 
     private static final int RESULTS_OF_A_RUN = 5;
@@ -72,7 +73,6 @@ final class LocksAtLimitST {
     }
 
     @Test
-    @Tag("long")
     void aClientTakesLocksWithEverNewNames() throws Exception {
         try (CuratorFramework client = ensemble.client()) {
             for (int i = 0; i < namesBeyondTheReserve(); i++) {
@@ -115,7 +115,6 @@ final class LocksAtLimitST {
     }
 
     @Test
-    @Tag("long")
     void oneClientLeadsBy256Latches() throws Exception {
         try (CuratorFramework client = ensemble.client()) {
             List<LeaderLatch> latches = new ArrayList<>();

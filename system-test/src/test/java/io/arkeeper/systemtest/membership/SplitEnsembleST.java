@@ -71,6 +71,7 @@ final class SplitEnsembleST {
 
     /** Without the record, only the StatefulSet shows that there are other members. */
     @Test
+    @Tag("long")
     void afterKubectlScaleAnEmptyFirstMemberWaitsForTheOthers() throws Exception {
         try (StatefulSetApi api = new StatefulSetApi(root, 1);
                 TestEnsemble ensemble = startOneMember(root, api)) {

@@ -17,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -287,6 +288,7 @@ final class AlertRulesST {
     }
 
     @Test
+    @Tag("long")
     void fiveMembersAndAnObserver() throws Exception {
         test(5, List.of("observer-0"), POD_MONITOR, """
                 at 7m: MemberIsDown 4
@@ -302,6 +304,7 @@ final class AlertRulesST {
     }
 
     @Test
+    @Tag("long")
     void oneMember_cannotLoseOneButDoesNotSaySo() throws Exception {
         test(1, List.of(), POD_MONITOR, """
                 healthy, at 7m:

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * No sound volume is refused. Real servers of plain ZooKeeper or of the last release write the volumes; then {@code member check}
  * accepts them, and a member of this build serves the same znodes. {@link StoredDataST} has the volumes of each release.
  */
+@Tag("long")
 final class SoundVolumesST {
 
     private static final String QUICK_STARTS = "extraEnv: [{name: JDK_JAVA_OPTIONS, value: '-XX:TieredStopAtLevel=1'}]";
@@ -39,7 +40,6 @@ final class SoundVolumesST {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(strings = "3.4.14")
     void ofPlainZooKeeper(String version) throws Exception {
         try (OldEnsemble old = new OldEnsemble(root, version, EarlierServers.ALL)) {
@@ -54,7 +54,6 @@ final class SoundVolumesST {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @ValueSource(strings = {"3.5.10", "3.6.4", "3.7.2", "3.8.4", "3.9.3", "3.10.0"})
     void ofLaterPlainZooKeeper(String version) throws Exception {
         ofPlainZooKeeper(version);
@@ -62,7 +61,6 @@ final class SoundVolumesST {
 
     /** The release leaves those notes of this build that it does not know as they were. */
     @Test
-    @Tag("long")
     @Tag("internet")
     void afterARollback() throws Exception {
         ReleasedMember member = ReleasedMember.last(home);

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members of a new ensemble get volumes of an earlier one with the same name. */
+@Tag("long")
 final class EarlierEnsembleST {
 
     private static final String OLD = "/of-the-earlier-ensemble";
@@ -91,7 +92,6 @@ final class EarlierEnsembleST {
 
     @ParameterizedTest(name = "after {0} epochs")
     @ValueSource(ints = {1, 4})
-    @Tag("long")
     void claimsKeptFromAnEarlierEnsembleAreSafeToScaleUpWith(int epochs) throws Exception {
         earlierEnsemble(5, epochs);
         ensemble.scale(3);
@@ -113,7 +113,6 @@ final class EarlierEnsembleST {
     }
 
     @Test
-    @Tag("long")
     void aDiskOfAnEarlierEnsembleWaitsUntilItIsToldToResync() throws Exception {
         earlierEnsemble(3, 4);
         ensemble.stopAll();

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member with two volumes, of which one was replaced by an empty one. */
+@Tag("long")
 final class EmptiedVolumeST {
 
     @TempDir
@@ -42,7 +43,6 @@ final class EmptiedVolumeST {
 
     /** Without the index, only the note on the data volume shows that there was a log. */
     @Test
-    @Tag("long")
     void aSingleMemberWaitsForRecover() throws Exception {
         try (LocalShell shell = new LocalShell(root)) {
             String values = " --set heap=128M,servers=1,txnLog.storage=1Gi";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A recovery either changes nothing, or finishes. */
+@Tag("long")
 final class RecoveryST {
 
     private static final String UP = "arkeeper up -d --set heap=128M,purgeHours=0 --timeout ";
@@ -36,7 +37,6 @@ final class RecoveryST {
     private Path root;
 
     @Test
-    @Tag("long")
     void oldLogsMakeWayForTheCopies() throws Exception {
         try (LocalShell shell = new LocalShell(root);
                 SmallVolumes small = new SmallVolumes("48m")) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of the data on the volumes of a local ensemble, with the command as users type it. */
+@Tag("long")
 final class VolumesST {
 
     @TempDir
@@ -32,7 +33,6 @@ final class VolumesST {
 
     /** Each new voter is a reconfiguration, at which ZooKeeper reads and writes zoo.cfg. */
     @Test
-    @Tag("long")
     void anEnsembleRunsAndGrowsInAFolderWithAnyName() throws Exception {
         shell = new LocalShell(Files.createDirectory(root.resolve("Größe 数据 a\\users\\t #=😀")));
         String up = "arkeeper up -d --timeout 90 --set heap=128M,tls.enabled=true,servers=";
@@ -49,7 +49,6 @@ final class VolumesST {
     }
 
     @Test
-    @Tag("long")
     void dataThatAreInNoBackupOutliveTwoRestores_andComeBackFromTheirCopy() throws Exception {
         shell = new LocalShell(root);
         String up = "arkeeper up -d --timeout 300 --set heap=128M,servers=1,txnLog.storage=1Gi";
@@ -73,7 +72,6 @@ final class VolumesST {
     }
 
     @Test
-    @Tag("long")
     void volumesOfPlainZooKeeperGetOneIdentity_whichANewLeaderKeeps() throws Exception {
         shell = new LocalShell(root);
         String up = "arkeeper up -d --timeout 300 --set heap=128M";
@@ -90,7 +88,6 @@ final class VolumesST {
     }
 
     @Test
-    @Tag("long")
     void aScaleUpKeepsWhatAVolumeOfPlainZooKeeperHeld() throws Exception {
         shell = new LocalShell(root);
         String up = "arkeeper up -d --timeout 300 --set heap=128M,servers=";

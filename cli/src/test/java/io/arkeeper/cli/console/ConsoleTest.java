@@ -213,7 +213,7 @@ final class ConsoleTest {
                 }
             }
         }
-        sources.append(Files.readString(Path.of("src/main/java/io/arkeeper/cli/ensemble/OldMembers.java")));
+        sources.append(Files.readString(Path.of("src/main/java/io/arkeeper/cli/ensemble/health/OldMembers.java")));
         Map<String, Object> translated = JSON.std.mapFrom(Files.readString(PAGES.resolve("zh-errors.json")));
 
         assertThat(translated.keySet())

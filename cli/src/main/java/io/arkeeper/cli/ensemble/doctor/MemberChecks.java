@@ -53,8 +53,10 @@ public final class MemberChecks {
                         "wait while members join or leave; `status --watch` shows the progress"))
                 .ifPresent(findings::add);
         ensembles(members).ifPresent(findings::add);
-        OldMembers.sentence(members.values())
-                .map(old -> FindingCode.OLD_MEMBERS.found("These " + old + ".", OldMembers.ADVICE))
+        OldMembers.named(members.values())
+                .map(old -> FindingCode.OLD_MEMBERS.found(
+                        "These members are older than %s: %s.".formatted(OldMembers.OLDEST, old),
+                        "upgrade to %s first, with the bundle of that version".formatted(OldMembers.OLDEST)))
                 .ifPresent(findings::add);
         health.leader().flatMap(MemberReport::backup).stream()
                 .flatMap(backup -> backup.warnings().stream())

@@ -6,7 +6,6 @@ import io.arkeeper.core.report.MemberReport;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The check of the members' versions, which each operation makes before it changes data. Older members lack routes and
@@ -16,8 +15,7 @@ import java.util.stream.Collectors;
  * does a development build.
  */
 public final class OldMembers {
-    private static final String OLDEST = "0.6.0";
-    public static final String ADVICE = "upgrade to " + OLDEST + " first, with the bundle of that version";
+    public static final String OLDEST = "0.6.0";
     private static final Pattern BEFORE_OLDEST = Pattern.compile("0\\.[0-5]\\..*");
 
     private OldMembers() {}
@@ -26,21 +24,23 @@ public final class OldMembers {
         return member.version().filter(BEFORE_OLDEST.asMatchPredicate()).isPresent();
     }
 
-    /** Names each of these members that is too old. */
-    public static Optional<String> sentence(Collection<MemberReport> members) {
-        String old = members.stream()
+    /** Those of these members that are too old, with their versions. */
+    public static Optional<String> named(Collection<MemberReport> members) {
+        return members.stream()
                 .filter(OldMembers::isOld)
                 .map(member ->
                         "%s (%s)".formatted(member.name(), member.version().orElseThrow()))
                 .sorted()
-                .collect(Collectors.joining(", "));
-        return old.isEmpty() ? Optional.empty() : Optional.of("members are older than %s: %s".formatted(OLDEST, old));
+                .reduce((first, next) -> first + ", " + next);
     }
 
-    /** @throws CommandFailure if one of these members is too old */
+    /** @throws CommandFailure that names each of these members that is too old */
     public static void refuse(Collection<MemberReport> members) {
-        sentence(members).ifPresent(old -> {
-            throw new CommandFailure(ExitCode.BAD_INPUT, "these %s; %s. Nothing was changed".formatted(old, ADVICE));
+        named(members).ifPresent(old -> {
+            throw new CommandFailure(
+                    ExitCode.BAD_INPUT,
+                    "these members are older than %s: %s; upgrade to %s first, with the bundle of that version. Nothing was changed"
+                            .formatted(OLDEST, old, OLDEST));
         });
     }
 }

@@ -44,6 +44,7 @@ final class OldMembersTest {
                 "drill --yes",
                 "drill --load --for 1",
                 "application list",
+                "top",
                 "zk -- create /a"
             })
     void aCommandNamesEachOldMemberAndTheStep_andChangesNothing(String line) throws IOException {

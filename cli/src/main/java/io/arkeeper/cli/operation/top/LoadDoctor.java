@@ -6,6 +6,7 @@ import io.arkeeper.cli.ensemble.doctor.Diagnosis;
 import io.arkeeper.cli.ensemble.doctor.Finding;
 import io.arkeeper.cli.ensemble.doctor.FindingCode;
 import io.arkeeper.cli.ensemble.doctor.HeapAdvice;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.ensemble.status.StatusReport;
 import io.arkeeper.cli.kube.api.ClusterFailure;
 import io.arkeeper.core.ServerRole;
@@ -91,7 +92,7 @@ public final class LoadDoctor {
         SequencedMap<String, MemberReport> reports = new LinkedHashMap<>();
         status.members()
                 .forEach(row -> row.report()
-                        .filter(report -> report.load().isPresent())
+                        .filter(report -> report.load().isPresent() && !OldMembers.isOld(report))
                         .ifPresent(report -> reports.put(row.name(), report)));
         return reports;
     }

@@ -4,12 +4,14 @@ import io.arkeeper.cli.ensemble.Ensemble;
 import io.arkeeper.cli.ensemble.EnsembleState;
 import io.arkeeper.cli.ensemble.HttpGet;
 import io.arkeeper.cli.ensemble.ParallelRequests;
+import io.arkeeper.cli.ensemble.health.OldMembers;
 import io.arkeeper.cli.failure.CommandFailure;
 import io.arkeeper.cli.failure.ExitCode;
 import io.arkeeper.cli.text.JsonText;
 import io.arkeeper.core.json.JsonObject;
 import io.arkeeper.core.json.Tree;
 import io.arkeeper.core.json.UnusableContent;
+import io.arkeeper.core.report.MemberReport;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,10 +30,24 @@ import java.util.stream.Stream;
 record MemberAnswers<T extends Record & JsonObject>(
         SequencedMap<String, T> answers, SequencedMap<String, String> failures) {
 
-    /** @throws CommandFailure if no member answers */
+    /**
+     * Asks only members that have told their version, because an old one can take a password for a user's name. A busy member
+     * gets as much time for that as for its counts.
+     *
+     * @throws CommandFailure if no member answers, or one is too old
+     */
     static <T extends Record & JsonObject> MemberAnswers<T> of(
             Ensemble ensemble, EnsembleState state, String path, Class<T> type) {
-        MemberAnswers<T> all = ask(ensemble, state.podNames(), state::controlPort, path, type);
+        OldMembers.refuse(state.members().values());
+        MemberAnswers<MemberReport> late = ask(
+                ensemble,
+                podsWithout(state, state.members()),
+                state::controlPort,
+                MemberReport.PATH,
+                MemberReport.class);
+        OldMembers.refuse(late.answers.values());
+        MemberAnswers<T> all = ask(ensemble, podsWithout(state, late.failures), state::controlPort, path, type);
+        all.failures.putAll(late.failures);
         if (all.answers.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.TOO_LATE,
@@ -43,6 +59,12 @@ record MemberAnswers<T extends Record & JsonObject>(
                             .toList());
         }
         return all;
+    }
+
+    private static List<String> podsWithout(EnsembleState state, Map<String, ?> entries) {
+        return state.podNames().stream()
+                .filter(pod -> !entries.containsKey(pod))
+                .toList();
     }
 
     static <T extends Record & JsonObject> MemberAnswers<T> ask(

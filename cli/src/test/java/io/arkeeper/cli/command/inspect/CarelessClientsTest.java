@@ -96,6 +96,19 @@ final class CarelessClientsTest {
         assertThat(run("status", "-k", "-o", "json")).containsPattern("\"treeUsedPercent\" ?: ?79");
     }
 
+    /** Members of 0.2.0 show the password of a digest login without a colon as its user. */
+    @Test
+    void theClientsOfAnOldMemberAreNotNamed() {
+        growth.add(new LoadReport.Growth("/solr/queue", SOLR, 30 * MIB));
+        size = size(80, 10);
+        assertThat(run("doctor")).contains(NAMED);
+        cluster.reporting(LEADER, Map.of("load", size.toMap(), "version", "0.2.0"));
+
+        assertThat(Run.of(Run.withCluster(state, cluster, ""), "doctor").out())
+                .contains("older than 0.6.0")
+                .doesNotContain(NAMED);
+    }
+
     @Test
     void aFullTree_namesTheClientThatFilledIt_andIsNormalOnceThereIsRoom() {
         growth.add(new LoadReport.Growth("/solr/queue", SOLR, 30 * MIB));

@@ -141,6 +141,19 @@ final class TopCommandTest {
         assertThat(run.err()).contains("No member of myzk sent its counts", "myzk-zookeeper-0 " + sentence);
     }
 
+    /** Members of 0.2.0 show the password of a digest login without a colon as its user. */
+    @Test
+    void aMemberThatDoesNotTellItsVersion_isNotAskedForItsClients() {
+        assertThat(top().out()).contains(" as eve");
+        cluster.silent("myzk-zookeeper-0").silent("myzk-zookeeper-1");
+
+        Run run = top();
+
+        assertThat(run.out() + run.err())
+                .contains("myzk-zookeeper-0 did not answer", "myzk-zookeeper-1 did not answer")
+                .doesNotContain(" as eve");
+    }
+
     @Test
     void requestsThatAMemberCouldNotAttribute_makeEachRowARange() {
         say(2, 200, QUIET.replace("\"requests\":0,\"unattributed\":0", "\"requests\":100,\"unattributed\":100"));
